@@ -74,6 +74,17 @@ test("two values are chosen, played on one clock and measured", async (t) => {
   assert.equal((await state(page)).t, 0, "the run itself stays where it was");
 });
 
+test("the commits per second of a late load leave out the time before it", async (t) => {
+  const text = "raft 1\nat 10s set load 100/s\n";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=0ms&compare=servers.3.5` });
+  const dialog = dialogOf(page);
+  await button(dialog, "More figures").click();
+  const writes = dialog.getByRole("region", { name: /^Writes of the load from 10\.\d+ s on$/ });
+  await writes.getByRole("row", { name: "commits per second 100 100 =" }).waitFor();
+  assert.equal(await dialog.getByRole("row", { name: /^commits per second/ }).count(), 1);
+  await axe(page);
+});
+
 test("a link opens the same comparison at the same moment", async (t) => {
   const page = await openPage(t, { hash: `#text=${encodeURIComponent("raft 1\n")}&at=0ms` });
   await page.keyboard.press("r");

@@ -1,7 +1,7 @@
 //! The first difference of two runs, and the tables under *More figures*: their metrics and their servers.
 
 use leptos::prelude::*;
-use raft_sim_engine::metrics::seeds::{OF_PROTOCOLS, Sample, WRITE_LATENCIES};
+use raft_sim_engine::metrics::seeds::{OF_PROTOCOLS, Sample};
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Unit};
 use raft_sim_engine::world::World;
 use raft_sim_explain::narration::line;
@@ -77,17 +77,20 @@ pub fn MoreFigures(player: Player) -> impl IntoView {
     let is_of_protocols = player.peek(|comparison| comparison.pairing.varies(Knob::PROTOCOL));
     let metric_rows = if is_of_protocols { protocol_metrics } else { general_metrics };
     let metrics = Memo::new(move |_| player.read(metric_rows));
+    let writes = Memo::new(move |_| player.read(write_metrics));
     let differences = Memo::new(move |_| {
         let differences = player.read(run_difference::of_servers)?;
         Some(differences.into_iter().map(difference_row).collect())
     });
 
+    let writes_table = move || writes.get().map(|(title, rows)| view! { <FigureTable player title rows /> });
     let metrics_table = move || view! { <FigureTable player title=texts::METRICS rows=metrics.get() /> };
     let differences_table =
         move || differences.get().map(|rows| view! { <FigureTable player title=texts::DIFFERENCES rows /> });
 
     view! {
         <div class="compare-both">
+            <Anew view=writes_table />
             <Anew view=metrics_table />
             {is_of_protocols.then(|| view! { <ManySeeds player /> })}
             <Anew view=differences_table />
@@ -97,8 +100,11 @@ pub fn MoreFigures(player: Player) -> impl IntoView {
 
 /// Returns the rows of the metrics for any comparison but that of the two protocols.
 fn general_metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
-    let mut rows = write_latencies(comparison, texts::WRITE_LATENCIES);
-    for measure in Measure::ALL {
+    // The rate of a whole run would include the time before its load.
+    let is_listed = |measure: &Measure| *measure != Measure::Rate || !comparison.has_load();
+
+    let mut rows = Vec::new();
+    for measure in Measure::ALL.into_iter().filter(is_listed) {
         let values = measure_each_run(comparison, &|world| measure.of(world));
         rows.push(row(texts::measure(measure), measure.unit(), &values));
     }
@@ -107,8 +113,7 @@ fn general_metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
 
 /// Returns the rows of the metrics that compare Raft with Multi-Paxos.
 fn protocol_metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
-    let mut rows = write_latencies(comparison, WRITE_LATENCIES.map(|measure| measure.title));
-
+    let mut rows = Vec::new();
     let samples: Vec<Sample> = comparison.sides.iter().map(|side| Sample::of(side.last_world())).collect();
     for measure in OF_PROTOCOLS.iter() {
         let values: Vec<_> = samples.iter().map(measure.of).collect();
@@ -121,16 +126,25 @@ fn measure_each_run(comparison: &Comparison, measure: &dyn Fn(&World) -> Option<
     comparison.sides.iter().map(|side| measure(side.last_world())).collect()
 }
 
-/// Returns the rows of a load's median and p99. They cover the same time as the result and the charts.
-fn write_latencies(comparison: &Comparison, [p50_title, p99_title]: [&'static str; 2]) -> Vec<Vec<Text>> {
+/// Returns the heading and the rows of a load's figures. They cover the same time as the result and the charts.
+fn write_metrics(comparison: &Comparison) -> Option<(Text, Vec<Vec<Text>>)> {
     if !comparison.has_load() {
-        return Vec::new();
+        return None;
     }
 
     let writes = comparison.writes();
+    let rates =
+        Vec::from_iter(comparison.sides.iter().zip(&writes).map(|(side, writes)| Some(side.throughput(writes))));
     let medians = Vec::from_iter(writes.iter().map(|writes| writes.median.map(|time| time.0)));
     let p99s = Vec::from_iter(writes.iter().map(|writes| writes.p99.map(|time| time.0)));
-    vec![row(p50_title, Unit::Time, &medians), row(p99_title, Unit::Time, &p99s)]
+
+    let [p50_title, p99_title] = texts::WRITE_LATENCIES;
+    let rows = vec![
+        row(texts::measure(Measure::Rate), Unit::Rate, &rates),
+        row(p50_title, Unit::Time, &medians),
+        row(p99_title, Unit::Time, &p99s),
+    ];
+    Some((texts::writes_since(comparison.writes_from()), rows))
 }
 
 fn difference_row(Difference { of, aspect, values }: Difference) -> Vec<Text> {
@@ -142,7 +156,7 @@ fn difference_row(Difference { of, aspect, values }: Difference) -> Vec<Text> {
 
 /// A table with a column for each run. A row starts with its title, and can end with the difference of its values.
 #[component]
-pub fn FigureTable(player: Player, title: &'static str, rows: Vec<Vec<Text>>) -> impl IntoView {
+pub fn FigureTable(player: Player, #[prop(into)] title: Text, rows: Vec<Vec<Text>>) -> impl IntoView {
     let is_empty = rows.is_empty();
     let mut heads: Vec<Text> =
         player.peek(|comparison| comparison.sides.iter().map(|side| side.name.title.clone()).collect());
@@ -161,8 +175,8 @@ pub fn FigureTable(player: Player, title: &'static str, rows: Vec<Vec<Text>>) ->
     };
 
     view! {
-        <section aria-label=t(title)>
-            <h4>{t(title)}</h4>
+        <section aria-label=t(&title)>
+            <h4>{t(&title)}</h4>
             {is_empty.then(|| view! { <p>{t(texts::NONE)}</p> })}
             <table class="grid-table versus" hidden=is_empty>
                 <thead>

@@ -167,6 +167,11 @@ pub fn open(name: &Text) -> Text {
     text!("Watch {name}", name)
 }
 
+/// Returns the heading of the metrics of a load, which count from this time.
+pub fn writes_since(time: Time) -> Text {
+    text!("Writes of the load from {time} on", time = Text::verbatim(crate::text::common::length(time)))
+}
+
 /// The names of the two metrics of a load.
 pub const WRITE_LATENCIES: [&str; 2] = ["write latency, p50", "write latency, p99"];
 
