@@ -182,6 +182,41 @@ fn only_a_rule_that_is_known_to_be_unsafe_is_said_to_void_the_guarantees() {
 }
 
 #[test]
+fn a_reason_that_rests_on_an_edited_rule_names_it_and_does_not_cite_the_paper() {
+    use raft_sim::explain::narration::answer::lines;
+    use raft_sim::explain::why::{Answer, ask};
+
+    let elected = "at 0ms timeout S1\nat 100ms";
+    for (rule, steps, question) in [
+        ("majority = voters / 2 + 2", "at 0ms crash S3", "why is there no leader?"),
+        ("majority = voters", &format!("{elected} crash S3\nwrite x=1 to S1"), "why is entry 2 not committed?"),
+        ("majority = voters", &format!("{elected} crash S3\nwrite x=1 to S1"), "why does C1 wait?"),
+        ("up-to-date = false", "at 150ms timeout S1", "why is S1 not leader?"),
+        ("may-vote-for = false", "at 150ms timeout S1", "why is there no leader?"),
+        ("counts-for-commit = false", &format!("{elected} write x=1"), "why is entry 2 not committed?"),
+        ("previous-matches = false", &format!("{elected} write x=1"), "why is entry 2 not committed?"),
+        ("follower-commit = 0", &format!("{elected} write x=1"), "why does S2 not know that entry 2 is committed?"),
+        ("may-read = false", &format!("set reads index\n{elected} read x from S1"), "why does C1 wait?"),
+    ] {
+        // The second rule has nothing to do with any of the questions.
+        let timeline = at(&format!("servers 3\nrule {rule}\nrule installs-snapshot = false\n{steps}"), 240);
+        let question = ask(question, timeline.world()).unwrap();
+        let named = format!("This run has its own rule: {rule}.");
+
+        let reason = raft_sim::explain::inspect::answer(question, &timeline).unwrap();
+        let text = reason.text();
+        assert!(text.contains(&named) && !text.contains("snapshot") && reason.section.is_none(), "{rule}: {text}");
+
+        let facts = lines(&Answer::to(question, timeline.world(), timeline.records()));
+        let own_rules =
+            Vec::from_iter(facts.iter().map(|line| line.text.as_str()).filter(|it| it.contains("own rule")));
+        assert_eq!(own_rules, [named], "{question}");
+        let cites_majority = facts.iter().any(|line| line.text.contains("A majority is") && line.section.is_some());
+        assert!(!(rule.starts_with("majority") && cites_majority), "{question}");
+    }
+}
+
+#[test]
 fn retries_and_joint_consensus_are_counted_as_raft_does() {
     let start = "servers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms";
     check(&format!("{start} write x=1\nat 200ms retry C1"), 300, entry(3, 1), "sessions skip it as a duplicate");

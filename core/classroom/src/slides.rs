@@ -26,6 +26,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::export::{answer, choices};
 use raft_sim_explain::narration::{Line, Weight, line_at};
 use raft_sim_scenario::Quiz;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
@@ -149,7 +150,7 @@ impl Deck {
     }
 
     /// Returns the last lines of the event list of some records, each with its reason and its section of the paper.
-    fn event_notes(&self, records: &[Record]) -> Vec<String> {
+    fn event_notes(&self, records: &[Record], scenario: &Scenario) -> Vec<String> {
         let mut lines: Vec<_> = event_lines(records).collect();
         let is_cut = lines.len() > MAX_NOTES;
         if is_cut {
@@ -157,8 +158,9 @@ impl Deck {
         }
 
         let mut notes = Vec::new();
-        for (_, line) in &lines[lines.len().saturating_sub(MAX_NOTES)..] {
-            let mut note = self.localise(Text::sentences([line.text.clone(), line.why.clone().unwrap_or_default()]));
+        for (record, line) in &lines[lines.len().saturating_sub(MAX_NOTES)..] {
+            let line = line.clone().under_rules(record, scenario);
+            let mut note = self.localise(Text::sentences([line.text, line.why.unwrap_or_default()]));
             if let Some(section) = line.section {
                 note = [&note, " (", section, ")"].concat();
             }

@@ -9,6 +9,7 @@
 
 mod reason;
 mod inspector;
+mod topics;
 mod obstacle;
 mod past_faults;
 mod past_read;

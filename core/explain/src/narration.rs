@@ -29,7 +29,7 @@ pub use self::decisions::vote_refusal;
 pub(crate) use self::events::{outcome, quoted};
 pub use self::headlines::{headline, headline_between, headlines};
 pub use self::joined::{has_line, line_at};
-pub use self::own_rules::own_rule;
+pub use self::own_rules::{OwnRule, own_rule};
 pub use self::paxos::vote_content;
 pub(crate) use self::phrases::entries;
 pub use self::phrases::{duration, kind, members, message, names};

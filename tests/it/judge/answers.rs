@@ -58,6 +58,11 @@ pub fn holds(s: &Sentence, asked: &mut Asked) -> Option<bool> {
             client()?.calls(s.number("serial")?).last()?.result.is_some()
         }
 
+        "This run has its own rule: {rule}." => {
+            let named = s.gap("rule")?.as_str();
+            asked.moment.own_rules().any(|rule| rule == named)
+        }
+
         // Servers and links.
         "{server} is the leader of term {term}." => (view()?.role, view()?.term) == (Leader, s.term("term")?),
         "There is no leader, and only a leader commits entries." => !servers.iter().any(Server::leads),

@@ -10,6 +10,7 @@ use raft_core::{
 };
 use raft_sim::scenario::{Action, Protocol, Who};
 use raft_sim::world::World;
+use raft_sim::world::broken_rules::Bug;
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::network::{Flight, Parcel, Place};
 
@@ -97,7 +98,7 @@ impl Moment {
     }
 
     pub fn own_rules(&self) -> impl Iterator<Item = String> {
-        let bugs = self.after.bugs().iter().filter_map(|bug| bug.row().as_rule().map(String::from));
+        let bugs = Bug::deciding(self.after.bugs()).filter_map(|bug| bug.row().as_rule().map(String::from));
         self.after.edited_rules().iter().map(ToString::to_string).chain(bugs)
     }
 

@@ -252,7 +252,9 @@ fn line_of_record(
 
     // A program's decisions and crashes get no reason: it may not follow Raft, or may not have stored its state.
     let is_unknown = scenario.programs.are_needed() && matches!(record.what, What::Decided(..) | What::Crashed(_, 0));
-    let reason = if is_unknown { None } else { own_rule(record, scenario).or(line.why) };
+    let own_rule = own_rule(record, scenario);
+    let section = if own_rule.is_some() { None } else { line.section };
+    let reason = if is_unknown { None } else { own_rule.or(line.why) };
 
     Some(EventLine {
         place: number_in_run,
@@ -260,7 +262,7 @@ fn line_of_record(
         at: common::stamp(record.at),
         title,
         detail: reason.unwrap_or_default(),
-        section: line.section,
+        section,
         is_important: line.weight == Weight::Story,
         note: record.what.is_text() || matches!(record.what, What::Marks(_)),
     })

@@ -52,7 +52,7 @@ impl Deck {
 
                 // The event list speaks of terms and votes, which the first chapters do not have.
                 if stop.run.parts().has(RaftPart::Terms) {
-                    slide.notes.extend(self.event_notes(&records[first_new_record..]));
+                    slide.notes.extend(self.event_notes(&records[first_new_record..], stop.run.scenario()));
                 }
 
                 if stop.options.is_empty() {

@@ -182,7 +182,7 @@ impl RunSlides<'_> {
         let solution = stop.and_then(|stop| self.solution_of(stop));
         slide.notes.extend(solution.as_ref().map(|solution| self.deck.localise(&solution.answer)));
         self.add_warnings(&mut slide, &shown_text, is_asked);
-        slide.notes.extend(self.deck.event_notes(&self.records));
+        slide.notes.extend(self.deck.event_notes(&self.records, self.walk.story()));
 
         let mut style = self.walk.style();
         style.is_ring = Surface::Slide.arrangement(self.walk.story(), self.deck.is_of_library) == Arrangement::Ring;

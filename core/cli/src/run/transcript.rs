@@ -66,9 +66,9 @@ struct Transcript<'a> {
 impl Transcript<'_> {
     fn print_records(&mut self, records: &[Record], scenario: &Scenario) -> io::Result<()> {
         for (index, record) in records.iter().enumerate().filter(|(_, record)| record.at >= self.from) {
-            let Some(line) =
-                transcript_line(records, index, self.shows_all_events, &|text| self.labels.named(text).into())
-            else {
+            let Some(line) = transcript_line(scenario, records, index, self.shows_all_events, &|text| {
+                self.labels.named(text).into()
+            }) else {
                 continue;
             };
             self.out.write_all(line.as_bytes())?;

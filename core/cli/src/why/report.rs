@@ -190,8 +190,9 @@ impl<'a> Report<'a> {
 
         let answer = reason.as_ref().map(|reason| json!({ "text": reason.text(), "section": reason.section }));
         let history = history.iter().map(|line| json!({ "text": line.text, "event": line.event, "at_us": line.at.0 }));
-        let reasons = self.facts.iter().flat_map(|facts| &facts.reasons).map(|reason| {
-            let (text, section) = words::fact(&reason.fact);
+        let facts = self.facts.iter().flat_map(|answer| iter::repeat(answer).zip(&answer.reasons));
+        let reasons = facts.map(|(answer, reason)| {
+            let (text, section) = words::fact_in(answer, &reason.fact);
             let event = reason.since.map(|since| since.event);
             let at = reason.since.map(|since| since.at.0);
             json!({ "text": text, "section": section, "event": event, "at_us": at })

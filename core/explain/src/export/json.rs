@@ -5,6 +5,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::event_log::{Record, Trip};
+use raft_sim_scenario::Scenario;
 use serde::Serialize;
 
 use super::Excerpt;
@@ -85,15 +86,16 @@ pub fn json(excerpt: &Excerpt) -> String {
     // Remove the closing brace, and append the events as the last field.
     out.pop();
     out.push_str(",\n\"events\":[\n");
-    let events: Vec<String> = excerpt.records.iter().map(|record| to_json(&JsonEvent::of(record))).collect();
+    let events: Vec<String> =
+        excerpt.records.iter().map(|record| to_json(&JsonEvent::of(record, excerpt.story()))).collect();
     out.push_str(&events.join(",\n"));
     out.push_str("\n]}\n");
     out
 }
 
 impl JsonEvent {
-    fn of(record: &Record) -> JsonEvent {
-        let line = line(record);
+    fn of(record: &Record, scenario: &Scenario) -> JsonEvent {
+        let line = line(record).under_rules(record, scenario);
         JsonEvent {
             t: record.at.0,
             event: record.event,

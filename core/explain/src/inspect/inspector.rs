@@ -4,7 +4,6 @@
 //! each of them once.
 
 use alloc::borrow::Cow;
-use alloc::string::ToString;
 use alloc::vec::Vec;
 
 use raft_core::{Cause, Index, Membership, Note, Position, ServerId, Tally};
@@ -15,14 +14,17 @@ use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::by_move::{Line, RunByMove};
 use raft_sim_scenario::budget::Fault;
+use raft_sim_scenario::bugs::Bug;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Protocol, Start, Step, format_action};
 
 use super::reason::MAX_SENTENCES;
+use super::topics::rules_behind;
 use super::{Reason, Subject};
 use crate::exchange::Followed;
 use crate::facts;
 use crate::facts::links::loss_in_flight;
+use crate::narration::OwnRule;
 use crate::storyboard::{first_shown_event, without_setup};
 
 /// A moment of a run with its past. For a drawn story, that past begins after the hidden set-up.
@@ -76,20 +78,28 @@ impl<'a> Inspector<'a> {
         self.world.protocol() == Protocol::Raft && !self.world.has_programs()
     }
 
-    /// Drops a reason that would be a guess, and cites the paper only for a run that keeps its rules.
+    /// Drops a reason that would be a guess, and cites the paper only for a run that keeps its rules. Any other reason
+    /// names the edited rules on which it may rest.
     pub fn qualified(&self, reason: Option<Reason>) -> Option<Reason> {
         if !self.runs_own_raft() {
             return None;
         }
 
-        let reason = reason?;
-        if reason.section.is_none() || !self.may_deviate() {
+        let mut reason = reason?;
+        let Some(section) = reason.section else { return Some(reason) };
+        if !self.may_deviate() {
             return Some(reason);
         }
 
+        reason.section = None;
+        for rule in OwnRule::all(self.world.edited_rules(), &[]) {
+            if rules_behind(section).iter().any(|names| rule.is_among(names)) {
+                reason = reason.and(rule.sentence());
+            }
+        }
         let caveat =
             self.deviation().map(|cause| text!("Raft's guarantees may not hold here, because {cause}.", cause));
-        Some(Reason { section: None, ..reason }.and(caveat.unwrap_or_default()))
+        Some(reason.and(caveat.unwrap_or_default()))
     }
 
     /// Shortens the reason of a server or client to its most important sentences, which come first.
@@ -104,10 +114,7 @@ impl<'a> Inspector<'a> {
 
     /// Returns false if the run certainly keeps the assumptions of the paper, so that a reason may make its promises.
     pub fn may_deviate(&self) -> bool {
-        // The solution of an exercise can write out the paper's own rule.
-        let mut edited_rules = self.world.edited_rules().iter();
-        edited_rules.any(|it| it.expression.shown(it.rule).to_string() != it.rule.row().paper)
-            || self.other_deviation().is_some()
+        self.world.edited_rules().iter().any(|edited| !edited.is_paper()) || self.other_deviation().is_some()
     }
 
     /// Returns the way in which this run is known to leave the assumptions of the paper, as a clause. A rule in other
@@ -121,7 +128,7 @@ impl<'a> Inspector<'a> {
 
     /// Returns a deviation that is no edited rule.
     fn other_deviation(&self) -> Option<Text> {
-        if let Some(bug) = self.world.bugs().first() {
+        if let Some(bug) = Bug::deciding(self.world.bugs()).next() {
             return Some(text!("the bug {bug} changes a rule", bug = Text::verbatim(bug.name())));
         }
 

@@ -12,7 +12,7 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
 use super::duration;
-use super::why::{fact, premise};
+use super::why::{fact_in, premise};
 use crate::why::{Answer, Counted, Fact, Question, Reason, Since};
 
 /// One line of an answer.
@@ -29,7 +29,7 @@ pub struct AnswerLine {
 /// Returns the lines of an answer. The first one answers the question by itself.
 pub fn lines(answer: &Answer) -> Vec<AnswerLine> {
     let groups = group_reasons(&answer.reasons);
-    let mut lines: Vec<AnswerLine> = groups.iter().map(|group| line(group)).collect();
+    let mut lines: Vec<AnswerLine> = groups.iter().map(|group| line(answer, group)).collect();
 
     let ranks = groups.iter().enumerate().filter_map(|(index, group)| Some((rank(answer, &group[0].fact)?, index)));
     if let Some((_, best)) = ranks.min() {
@@ -170,8 +170,8 @@ fn is_similar_message(group: &[&Reason], trip: &Trip) -> bool {
     has_same_kind && (has_same_sender || has_same_receiver)
 }
 
-fn line(group: &[&Reason]) -> AnswerLine {
-    let (first_alone, section) = fact(&group[0].fact);
+fn line(answer: &Answer, group: &[&Reason]) -> AnswerLine {
+    let (first_alone, section) = fact_in(answer, &group[0].fact);
     let text = if group.len() == 1 { first_alone } else { joined(group).unwrap_or(first_alone) };
     let since = group.iter().filter_map(|reason| reason.since).max_by_key(|since| since.event);
     AnswerLine { text, section, since }

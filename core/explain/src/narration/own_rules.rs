@@ -1,45 +1,141 @@
-//! The edited rule behind a decision, in a run with its own rules.
+//! The edited rule behind a decision or a fact, in a run with its own rules.
+//!
+//! A sentence that rests on such a rule names it, and does not cite the paper, which says something else.
 
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 
-use raft_core::{AppendRefusal, Confirmed, NoChange, NotYet, Note, VoteRefusal};
+use raft_core::{AppendRefusal, Confirmed, NoChange, NotYet, Note, Position, VoteRefusal};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::bugs::Bug;
+use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
+
+use super::Line;
+use crate::why::{Counted, Fact};
+
+/// A rule in which a run differs from the paper.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OwnRule {
+    name: &'static str,
+    /// Its line, such as `may-vote-for = true`.
+    line: String,
+}
+
+impl OwnRule {
+    /// Returns the own rules of a run: the edited ones, and those of its bugs that no edit replaces.
+    pub(crate) fn all(edited: &[EditedRule], bugs: &[Bug]) -> Vec<OwnRule> {
+        let mut all = Vec::new();
+        for rule in edited.iter().filter(|rule| !rule.is_paper()) {
+            all.push(OwnRule { name: rule.rule.name(), line: rule.to_string() });
+        }
+
+        for line in Bug::deciding(bugs).filter_map(|bug| bug.row().as_rule()) {
+            let name = line.split(' ').next().unwrap_or_default();
+            if edited.iter().all(|rule| rule.rule.name() != name) {
+                all.push(OwnRule { name, line: line.into() });
+            }
+        }
+        all
+    }
+
+    pub(crate) fn is_among(&self, names: &[&str]) -> bool {
+        names.contains(&self.name)
+    }
+
+    pub(crate) fn is_behind(&self, fact: &Fact) -> bool {
+        self.is_among(rules_of_fact(fact))
+    }
+
+    pub(crate) fn sentence(&self) -> Text {
+        text!("This run has its own rule: {rule}.", rule = self.line.clone())
+    }
+}
 
 /// Returns the rule that decided an event, if the run has its own rule for it.
 pub fn own_rule(record: &Record, scenario: &Scenario) -> Option<Text> {
-    if scenario.rules.is_empty() && scenario.bugs.is_empty() {
-        return None;
-    }
     let What::Decided(_, note) = &record.what else { return None };
-    let applied = applied_rules(note);
+    let own_rules = OwnRule::all(&scenario.rules, &scenario.bugs);
+    own_rules.iter().find(|rule| rule.is_among(applied_rules(note))).map(OwnRule::sentence)
+}
 
-    // Each of these is a text such as `may-vote-for = true`.
-    let edited = scenario.rules.iter().map(ToString::to_string);
-    let of_bugs = scenario.bugs.iter().filter_map(|bug| bug.row().as_rule().map(String::from));
-    let rule = edited.chain(of_bugs).find(|rule| {
-        let name = rule.split(" = ").next().unwrap_or_default();
-        applied.contains(&name)
-    })?;
-    Some(text!("This run has its own rule: {rule}", rule))
+impl Line {
+    /// Returns the line of a record under the rules of its run. An own rule takes the place of the paper's section.
+    #[must_use]
+    pub fn under_rules(self, record: &Record, scenario: &Scenario) -> Line {
+        let Some(rule) = own_rule(record, scenario) else { return self };
+        Line { why: Some(Text::sentences(self.why.into_iter().chain([rule]))), section: None, ..self }
+    }
+}
+
+/// Returns the rules on which a fact may rest, by their names in scenarios.
+fn rules_of_fact(fact: &Fact) -> &'static [&'static str] {
+    match fact {
+        Fact::Decided { note, .. } => applied_rules(note),
+        Fact::Told(record) if let What::Decided(_, note) = &record.what => applied_rules(note),
+
+        Fact::Count { what: Counted::Votes | Counted::WouldVote, .. } => &[
+            "majority",
+            "joint-majority",
+            "counts-vote",
+            "election-config",
+            "answers-vote-request",
+            "may-vote-for",
+            "grants-pre-vote",
+            "up-to-date",
+            "candidate-last",
+        ],
+        Fact::Count { what: Counted::LogsBehind(_), .. } => &["majority", "up-to-date", "candidate-last"],
+        Fact::Count { what: Counted::Copies(_), .. } => &["majority", "joint-majority", "counts-for-commit"],
+        Fact::Count { .. } => &["majority", "joint-majority"],
+        Fact::Granted { theirs, ours, .. } => rules_of_vote(*theirs, *ours),
+        Fact::Refused { reason, .. } => rules_of_refusal(reason),
+        &Fact::WouldRefuse { theirs, ours, .. } => rules_of_refusal(&VoteRefusal::LogBehind { theirs, ours }),
+        Fact::Ignored { .. } => &["ignores-candidates"],
+        Fact::TimerRuns { .. } => &["resets-timer"],
+        Fact::AsksFirst { .. } => &["pre-vote-term"],
+        Fact::HandsOver { .. } => &["may-transfer"],
+
+        Fact::OldTerm { .. } => &["counts-for-commit"],
+        Fact::LogEnds { .. } | Fact::OtherEntry { .. } | Fact::Matches { .. } => &[
+            "accepts-leader",
+            "previous-matches",
+            "conflicts",
+            "stream-begins",
+            "stream-follows",
+            "match-after-rejection",
+            "match-after-election",
+            "match-after-heartbeat",
+        ],
+        Fact::Commit { .. } | Fact::NextWord { .. } => &["follower-commit", "heartbeat-commit"],
+        Fact::ReadUnconfirmed(_) => &["majority", "may-read", "read-needs-round"],
+        _ => &[],
+    }
+}
+
+fn rules_of_vote(candidate: Position, voter: Position) -> &'static [&'static str] {
+    if candidate < voter { &["up-to-date"] } else { &["may-vote-for", "forgets-vote", "candidate-last"] }
+}
+
+fn rules_of_refusal(reason: &VoteRefusal) -> &'static [&'static str] {
+    match reason {
+        VoteRefusal::AlreadyVoted { .. } => &["may-vote-for", "forgets-vote"],
+        VoteRefusal::HearsLeader { .. } => &["grants-pre-vote"],
+        VoteRefusal::LogBehind { theirs, ours } if ours <= theirs => &["up-to-date"],
+        VoteRefusal::LogBehind { .. } => &["candidate-last"],
+        VoteRefusal::StaleTerm { .. } | VoteRefusal::Removed { .. } => &[],
+    }
 }
 
 /// Returns the rules that may have caused a decision, by their names in scenarios. A rule is left out if the note shows
 /// that it has answered as in the paper: a vote for an up-to-date log does not list `up-to-date`.
 fn applied_rules(note: &Note) -> &'static [&'static str] {
     match note {
-        Note::GrantsVote { theirs, ours, .. } if theirs < ours => &["up-to-date"],
-        Note::GrantsVote { .. } => &["may-vote-for", "forgets-vote", "candidate-last"],
+        Note::GrantsVote { theirs, ours, .. } => rules_of_vote(*theirs, *ours),
         Note::WouldVote { .. } => &["up-to-date", "grants-pre-vote", "candidate-last"],
         Note::RefusesVote { reason, .. } | Note::HearsRefusal { reason, .. } | Note::WouldNotVote { reason, .. } => {
-            match reason {
-                VoteRefusal::AlreadyVoted { .. } => &["may-vote-for", "forgets-vote"],
-                VoteRefusal::HearsLeader { .. } => &["grants-pre-vote"],
-                VoteRefusal::LogBehind { theirs, ours } if ours <= theirs => &["up-to-date"],
-                VoteRefusal::LogBehind { .. } => &["candidate-last"],
-                VoteRefusal::StaleTerm { .. } | VoteRefusal::Removed { .. } => &[],
-            }
+            rules_of_refusal(reason)
         }
         Note::CountsVote { .. } => &["counts-vote"],
         Note::Leads { .. } => &["majority", "counts-vote", "election-config"],
@@ -76,7 +172,6 @@ fn applied_rules(note: &Note) -> &'static [&'static str] {
 mod tests {
     use alloc::format;
     use alloc::sync::Arc;
-    use alloc::vec::Vec;
 
     use super::*;
     use raft_sim_engine::world::event_log::Trace;
@@ -99,8 +194,12 @@ mod tests {
     fn a_second_vote_names_the_rule_that_allows_it() {
         assert!(named("").is_empty());
         let own = named("rule may-vote-for = true\n");
-        assert!(own.iter().any(|why| why == "This run has its own rule: may-vote-for = true"), "{own:?}");
+        assert!(own.iter().any(|why| why == "This run has its own rule: may-vote-for = true."), "{own:?}");
         assert_eq!(named("bug double-vote\n"), own);
+        // Of two bugs of one rule, only the one that decides is named.
+        let wider = named("bug no-uptodate-check\nstart S3 term 1 log 1\n");
+        assert_eq!(named("bug uptodate-by-length\nbug no-uptodate-check\nstart S3 term 1 log 1\n"), wider);
+        assert!(!wider.is_empty());
         // A rule that these decisions do not apply is not named.
         assert!(named("rule may-read = true\n").is_empty());
     }

@@ -9,10 +9,17 @@ use raft_sim_scenario::{Action, End, Who, format_action};
 use super::decisions::{newer_log, up_to_date};
 use super::events::{lost, outcome};
 use super::{duration, kind, line, message, names, vote_refusal};
-use crate::why::{Counted, Fact, Found, Question, Step};
+use crate::why::{Answer, Counted, Fact, Found, Question, Reason, Step};
 
 /// A sentence, and the section of the paper.
 pub type Said = (Text, Option<&'static str>);
+
+/// Returns a fact of an answer in a sentence. It cites no section if it rests on an own rule of the run.
+pub fn fact_in(answer: &Answer, stated: &Fact) -> Said {
+    let (text, section) = fact(stated);
+    let is_behind_it = |reason: &Reason| matches!(&reason.fact, Fact::OwnRule(rule) if rule.is_behind(stated));
+    (text, if answer.reasons.iter().any(is_behind_it) { None } else { section })
+}
 
 /// Returns a fact in a sentence.
 pub fn fact(fact: &Fact) -> Said {
@@ -23,6 +30,8 @@ pub fn fact(fact: &Fact) -> Said {
         Fact::Decided { server, note } => {
             return story_line(&Record { at: Time::ZERO, event: 0, what: What::Decided(*server, note.clone()) });
         }
+
+        Fact::OwnRule(rule) => (rule.sentence(), ""),
 
         // Servers.
         Fact::Leads { server, term } => (text!("{server} is the leader of term {term}.", server, term), "§5.2"),

@@ -9,6 +9,8 @@ use raft_sim_engine::world::event_log::{Record, Trip};
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_engine::world::network::Loss;
 
+use crate::narration::OwnRule;
+
 /// A fact with its cause.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reason {
@@ -134,4 +136,6 @@ pub enum Fact {
     ReadAt { server: ServerId, index: Index, applied: Index },
     /// The server has not yet confirmed the index for the read.
     ReadUnconfirmed(ServerId),
+    /// Another fact of the answer rests on this rule, which is not the paper's.
+    OwnRule(OwnRule),
 }

@@ -33,6 +33,7 @@ pub use self::goal::Goal;
 pub(crate) use self::goal::entry_at_index;
 use self::past::Past;
 pub use self::takes::{Found, Search, Step};
+use crate::narration::OwnRule;
 
 /// A question about one moment of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -78,6 +79,13 @@ impl Answer {
         for reason in all {
             if !reasons.iter().any(|other| other.fact == reason.fact) {
                 reasons.push(reason);
+            }
+        }
+
+        // An own rule follows the first fact that rests on it.
+        for rule in OwnRule::all(world.edited_rules(), world.bugs()) {
+            if let Some(index) = reasons.iter().position(|reason| rule.is_behind(&reason.fact)) {
+                reasons.insert(index + 1, Reason { fact: Fact::OwnRule(rule), since: None });
             }
         }
         Answer { question, so, reasons }

@@ -55,6 +55,11 @@ impl EditedRule {
         Ok(edited)
     }
 
+    /// Returns true if it only writes out the paper's expression, as the solution of an exercise can.
+    pub fn is_paper(&self) -> bool {
+        format!("{}", self.expression.shown(self.rule)) == self.rule.row().paper
+    }
+
     /// Reads the expression of a rule as people type it: with or without the name of the rule.
     pub fn typed(rule: Rule, text: &str) -> Result<EditedRule, super::ParseError> {
         let after_name = text.trim_start().strip_prefix(rule.name());
