@@ -78,7 +78,7 @@ async function editText(page, change) {
   const original = await textField(page).inputValue();
   assert.notEqual(change(original), original, "the edit changes the text");
   await textField(page).fill(change(original));
-  await page.getByText("The run matches this text.").waitFor();
+  await page.getByText(/^(The run matches this text|The struck-out lines)/).waitFor();
 }
 
 async function toggleOneVote(page) {

@@ -146,6 +146,14 @@ test("the search leads to the editor, and the election of the guide passes two s
   await page.getByText("The code has changed since these results").waitFor();
 });
 
+test("a program fails if the tests cannot choose its leader, and hears what to add", { timeout: 120_000 }, async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel"] });
+  await write(page, RAFT.replaceAll('"election"', '"election_timer"'));
+  await button(page, /^Test$/).click();
+  await page.getByText("Your next task is the stage “election”.").waitFor({ timeout: 60_000 });
+  await page.getByText(/Name the election timer "election"/).waitFor();
+});
+
 test("an error has its line and the output before it", { timeout: 60_000 }, async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, hostile("console.log(new Set([7])); Math.random()"));

@@ -101,8 +101,11 @@ test("a typed seed hides the captions of the library, and the text stays as type
   for (const typed of [original.replace("servers 3", "servers 3\nseed 2"), original]) {
     await openTab(page, "Text");
     await field.fill(typed);
-    await page.getByText("The run matches this text.").waitFor();
+    await page.getByText(typed === original ? "The run matches this text." : /^The struck-out lines/).waitFor();
     assert.equal(await field.inputValue(), typed);
+    const struck = await page.locator(".ed-line.unused").allTextContents();
+    const texts = typed.split("\n").filter((line) => /\b(expect|note|mark|ask|because|point messages) /.test(line));
+    assert.deepEqual(struck, typed === original ? [] : texts.filter((line) => !/^(#|about)/.test(line)));
     await listed(page, OF_LIBRARY, typed === original);
   }
 });

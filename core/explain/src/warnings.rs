@@ -17,7 +17,7 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::{Line, Moved, RunByMove};
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Parsed};
+use raft_sim_scenario::{Action, Lines, Parsed, Scenario};
 
 use self::missing_values::OpenExpectations;
 use self::rejections::OpenRequests;
@@ -49,11 +49,12 @@ pub fn of_document(document: &Document, source: &str, max_events: u64) -> Vec<Li
 }
 
 /// Returns those warnings about a document that make `raftlab check` fail: lines such as `expect safe within 10s`,
-/// whose success would be taken for a check of that whole time.
+/// whose success would be taken for a check of that whole time, and hidden expectations.
 pub fn failing(document: &Document) -> Vec<LineWarning> {
     let mut warnings = Vec::new();
     for run in document.runs() {
         warnings.extend(conditions::needless_limits(&run.scenario, &run.lines));
+        warnings.extend(hidden_expectations(&run.scenario, &run.lines));
     }
 
     // The runs of a lesson share most of their lines.
@@ -62,10 +63,18 @@ pub fn failing(document: &Document) -> Vec<LineWarning> {
     warnings
 }
 
+/// Returns a warning for each `expect` that the line `supplied` keeps from being checked.
+pub fn hidden_expectations(scenario: &Scenario, lines: &Lines) -> Vec<LineWarning> {
+    let text = "this \"expect\" is not checked, because it was supplied for another run: delete the line \"supplied\" to check it, or delete this line";
+    let expectations = scenario.hidden_lines(lines).filter(|(_, action)| matches!(action, Action::Expect { .. }));
+    expectations.map(|(line, _)| LineWarning { line, text: Text::verbatim(text) }).collect()
+}
+
 /// Returns the warnings that need no simulation, in the order of their lines. `source` is the text as it was written.
 pub fn of_text(parsed: &Parsed, source: &str) -> Vec<LineWarning> {
     let mut warnings = settings::warnings(source);
     warnings.extend(conditions::warnings(parsed));
+    warnings.extend(hidden_expectations(&parsed.scenario, &parsed.lines));
     compact::sort_by_key(&mut warnings, |warning| warning.line);
     warnings
 }

@@ -17,7 +17,7 @@ use core::fmt;
 use crate::format::trigger;
 use crate::hasher::stable_hash;
 use crate::remark::ends_in_stop;
-use crate::{Action, Scenario, Step, format_action};
+use crate::{Action, Lines, Scenario, Step, format_action};
 
 /// The identity of a text in its run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -150,6 +150,14 @@ impl Scenario {
             }
         }
         self.steps.iter_mut().for_each(Step::hide_dependent_remarks);
+    }
+
+    /// Returns each hidden action with its line in the text.
+    pub fn hidden_lines<'s>(&'s self, lines: &'s Lines) -> impl Iterator<Item = (u32, &'s Action)> {
+        self.steps.iter().enumerate().flat_map(move |(step, Step { actions, .. })| {
+            let hidden = actions.iter().enumerate().filter(|(_, action)| action.is_hidden());
+            hidden.map(move |(index, action)| (lines.action(step, index), action.revealed()))
+        })
     }
 
     /// Returns its texts, including the hidden ones.

@@ -10,6 +10,7 @@ use alloc::string::String;
 use raft_core::{Index, ServerId};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::programs::contract::{Effect, Feature, Input};
+use raft_sim_scenario::programs::extensions::ELECTION;
 use raft_sim_scenario::{Action, format_action};
 
 use super::records::{Record, What};
@@ -44,6 +45,27 @@ pub(crate) fn missing_prerequisite(played: &Played) -> Option<Problem> {
         )),
         None => Some(impossible(change, &unfinished_change(played))),
     }
+}
+
+/// Returns true if the action `timeout` cannot make the program start an election, so that no scenario can choose its
+/// leader. It needs the extension of that name, or a timer `election` that starts one the first time that it expires.
+pub(crate) fn ignores_timeouts(played: &Played) -> bool {
+    let mut sets_timer = false;
+    for record in &played.records {
+        let What::Step { server, input, answer: Some(answer) } = &record.what else { continue };
+        if answer.extensions.timeout {
+            return false;
+        }
+
+        let is_timeout = matches!(input, Input::Timer(timer) if &**timer == ELECTION);
+        if is_timeout && played.scenario.servers.contains(server) {
+            return !answer.effects.iter().any(|effect| matches!(effect, Effect::Send { .. } | Effect::Write { .. }));
+        }
+        let is_election_timer =
+            |effect: &Effect| matches!(effect, Effect::SetTimer { timer, .. } if &**timer == ELECTION);
+        sets_timer |= answer.effects.iter().any(is_election_timer);
+    }
+    !sets_timer
 }
 
 /// Says that a change has not ended. A program may refuse it by crashing, so this skips the test, and names the crash.

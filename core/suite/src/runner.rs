@@ -8,14 +8,17 @@ use core::ops::Range;
 
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::contract::Feature;
+use raft_sim_scenario::{Action, Scenario};
 
 use super::failure::Answered;
-use super::prerequisites::missing_prerequisite;
+use super::prerequisites::{ignores_timeouts, missing_prerequisite};
 use super::run::{Director, Until};
 use super::schedule::Schedule;
 use super::stages::Stage;
+
+/// The cure for [`Verdict::NoChosenLeader`].
+pub const CHOOSING_A_LEADER: &str = "Name the election timer \"election\", and start an election whenever it expires. Or list \"timeout\" in \"supports\", and start one on that input.";
 
 /// A test of a stage: a fixed scenario, or a search with random faults.
 pub struct Test(TestKind);
@@ -34,6 +37,13 @@ pub enum Verdict<F> {
     /// The test is not possible with this program.
     Skipped {
         /// The reason, such as an optional input that the program does not handle.
+        reason: String,
+    },
+    /// The test is not possible, because it cannot make a server start an election. Nearly all tests need this, so the
+    /// program does not pass.
+    #[cfg_attr(feature = "serde", serde(rename = "skipped"))]
+    NoChosenLeader {
+        /// The step at which this showed.
         reason: String,
     },
     /// The program made a mistake.
@@ -107,10 +117,17 @@ impl Test {
 impl<F> Verdict<F> {
     /// Returns the verdict on one run. `describe` gets the problem if it is a mistake of the program.
     pub fn of(run: &Answered, describe: impl FnOnce(&Problem) -> F) -> Verdict<F> {
-        match &run.played.problem {
-            None => Verdict::Passed,
-            Some(problem) if problem.is_of_scenario() => Verdict::Skipped { reason: problem.to_string() },
-            Some(problem) => Verdict::Failed(describe(problem)),
+        let Some(problem) = &run.played.problem else { return Verdict::Passed };
+        if !problem.is_of_scenario() {
+            return Verdict::Failed(describe(problem));
+        }
+
+        let reason = problem.to_string();
+        let chooses_leader = run.played.scenario.actions().any(|action| matches!(action, Action::Timeout(_)));
+        if chooses_leader && ignores_timeouts(&run.played) {
+            Verdict::NoChosenLeader { reason }
+        } else {
+            Verdict::Skipped { reason }
         }
     }
 }

@@ -133,7 +133,8 @@ pub fn EditorStatus(editor: Editor) -> impl IntoView {
         if editor.has_pending_edits.get() {
             texts::WRITING.into()
         } else {
-            editor.failure.get().unwrap_or(texts::SAME.into())
+            let hidden = || editor.first_hidden_line.get().map(texts::hidden_from);
+            editor.failure.get().or_else(hidden).unwrap_or(texts::SAME.into())
         }
     };
 

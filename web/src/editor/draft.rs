@@ -79,6 +79,12 @@ impl Draft {
         warnings::of_document(&document, &self.text, MAX_EVENTS_FOR_WARNINGS)
     }
 
+    /// Returns the lines that the line `supplied` hides, because they describe another run.
+    pub fn hidden_lines(&self) -> Vec<u32> {
+        let Some(Parsed { scenario, lines }) = self.parsed() else { return Vec::new() };
+        scenario.hidden_lines(lines).map(|(line, _)| line).collect()
+    }
+
     /// Returns the scenario in the text; `None` for a lesson, a level, or a text with errors.
     pub fn parsed(&self) -> Option<&Parsed> {
         if let Content::Run(parsed) = &self.content { Some(parsed) } else { None }

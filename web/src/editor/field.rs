@@ -49,6 +49,8 @@ struct FieldState {
     errors: Vec<ParseError>,
     /// The line of the run's last executed step; 0 for none.
     current_line: u32,
+    /// The lines that are struck out; `None` after an edit, which moves and replaces their elements.
+    hidden_lines: Option<Vec<u32>>,
     /// The texts that the page replaced. The browser cannot undo these changes.
     undo_stack: Vec<String>,
     /// The text that the page wrote last.
@@ -239,6 +241,7 @@ impl Field {
             self.redraw_line(&state.lines, error.line, Some(error));
         }
         state.errors = errors.to_vec();
+        state.hidden_lines = None;
 
         // The current line may have a new element. Marking it borrows the state again.
         let current_line = state.current_line;
@@ -281,6 +284,21 @@ impl Field {
     fn insert_line(&self, line: &str, error: Option<&ParseError>, next: Option<&Element>) {
         let line = view! { <ColouredLine line=line.to_owned() error=error.cloned() /> };
         line.build().mount(&self.lines(), next.map(|next| &**next));
+    }
+
+    /// Strikes out exactly these lines.
+    pub fn mark_hidden_lines(&self, lines: Vec<u32>) {
+        if self.state.read_value().hidden_lines.as_ref() == Some(&lines) {
+            return;
+        }
+
+        while let Ok(Some(marked)) = self.lines().query_selector(".unused") {
+            let _ = marked.class_list().remove_1("unused");
+        }
+        for line in lines.iter().filter_map(|line| self.line(*line)) {
+            let _ = line.class_list().add_1("unused");
+        }
+        self.state.write_value().hidden_lines = Some(lines);
     }
 
     /// Marks the current line of the run, from 1; 0 marks none.

@@ -88,6 +88,14 @@ pub fn more_errors(errors: usize) -> Text {
     }
 }
 
+/// Returns the state of a text with hidden lines, of which this is the first.
+pub fn hidden_from(line: u32) -> Text {
+    text!(
+        "The struck-out lines, from line {line} on, describe another run, so they are neither shown nor checked. To use them, delete the line “supplied”.",
+        line
+    )
+}
+
 /// Returns the position of a warning.
 pub fn warning_in(line: u32) -> Text {
     text!("Warning in line {line}", line)

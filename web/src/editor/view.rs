@@ -121,6 +121,8 @@ pub struct Editor {
     pub(super) has_pending_edits: RwSignal<bool>,
     /// The first line that has failed in the run so far, with the reason.
     pub(super) failure: RwSignal<Option<Text>>,
+    /// The first of [`Draft::hidden_lines`].
+    pub(super) first_hidden_line: RwSignal<Option<u32>>,
     /// See [`Draft::outdated`].
     outdated: RwSignal<bool>,
     /// The kind of the text, if it is a lesson or a level.
@@ -139,6 +141,7 @@ pub struct Editor {
 struct DraftStatus {
     new_text: Option<String>,
     current_line: u32,
+    hidden_lines: Vec<u32>,
     is_outdated: bool,
     has_pending_edits: bool,
     standalone_kind: Option<DocumentKind>,
@@ -216,6 +219,7 @@ impl Editor {
             warnings: RwSignal::new(draft.warnings()),
             has_pending_edits: RwSignal::new(draft.pending_scenario().is_some()),
             failure: RwSignal::new(None),
+            first_hidden_line: RwSignal::new(draft.hidden_lines().first().copied()),
             outdated: RwSignal::new(draft.outdated),
             standalone_kind: RwSignal::new(draft.standalone_kind()),
             shows_link: RwSignal::new(false),
@@ -257,6 +261,7 @@ impl Editor {
             DraftStatus {
                 new_text: has_changed.then(|| draft.text.clone()),
                 current_line: draft.parsed().map_or(0, |parsed| current_line(parsed, steps_done)),
+                hidden_lines: draft.hidden_lines(),
                 is_outdated: draft.outdated,
                 has_pending_edits: draft.pending_scenario().is_some(),
                 standalone_kind: draft.standalone_kind(),
@@ -279,6 +284,8 @@ impl Editor {
         self.has_pending_edits.set_if_new(status.has_pending_edits);
         self.standalone_kind.set_if_new(status.standalone_kind);
         self.failure.set_if_new(self.first_failure());
+        self.first_hidden_line.set_if_new(status.hidden_lines.first().copied());
+        self.field.mark_hidden_lines(status.hidden_lines);
         self.field.mark_current_line(status.current_line);
     }
 

@@ -13,7 +13,7 @@ use raft_sim_scenario::{Scenario, parse};
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::Answered;
 use raft_sim_suite::run::{Director, Until, play_on};
-use raft_sim_suite::runner::{Test, Verdict, reason_to_skip};
+use raft_sim_suite::runner::{CHOOSING_A_LEADER, Test, Verdict, reason_to_skip};
 use raft_sim_suite::stages::STAGES;
 use raft_sim_suite::{Fault, Input, Programs, Reply, protocol, refused};
 
@@ -125,7 +125,7 @@ impl Suite {
             Ok(test) => run_test(&test, connection, has_time),
             Err(reason) => (String::new(), Verdict::Skipped { reason }),
         };
-        if matches!(verdict, Verdict::Failed(_)) {
+        if matches!(verdict, Verdict::Failed(_) | Verdict::NoChosenLeader { .. }) {
             queue.retain(|pending| pending.stage_index < stage_index);
         }
 
@@ -135,8 +135,10 @@ impl Suite {
         Some(match verdict {
             Verdict::Failed(failure) => tested(Some(false), failure.explanation, failure.recording),
             Verdict::Skipped { reason } => tested(None, reason, None),
-            // `Verdict::Passed`, but the enum is non-exhaustive.
-            _ => tested(Some(true), String::new(), None),
+            Verdict::NoChosenLeader { reason } => {
+                tested(Some(false), format!("The test cannot choose its leader. {reason}\n{CHOOSING_A_LEADER}"), None)
+            }
+            Verdict::Passed => tested(Some(true), String::new(), None),
         })
     }
 }

@@ -42,11 +42,12 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
+use raft_sim_explain::warnings::{LineWarning, hidden_expectations};
 use raft_sim_scenario::{Scenario, parse};
 use raft_sim_suite::failure::{Answered, difference};
 use raft_sim_suite::recording::diagnosis_line;
 use raft_sim_suite::run::{Director, Until};
-use raft_sim_suite::runner::{Verdict, reason_to_skip};
+use raft_sim_suite::runner::{CHOOSING_A_LEADER, Verdict, reason_to_skip};
 use raft_sim_suite::stages::{STAGES, Stage};
 use raft_sim_suite::watch::with_implied_check;
 use raft_sim_suite::{Feature, refused};
@@ -55,7 +56,7 @@ use crate::arguments::{count, seeds, threads};
 use crate::input::load;
 use crate::lab::LabParts;
 use crate::outcome::{Outcome, verdict};
-use crate::output::{Output, note};
+use crate::output::{self, Output, note};
 use cluster::Pool;
 use lab::contract::{self, Rule};
 use lab::diagnosis::Diagnosis;
@@ -176,6 +177,15 @@ impl TestSuite {
 
     /// Says what was asked for and has not been tested. Other skipped tests are harmless.
     fn gap_in(&self, report: &Report) -> Option<String> {
+        // A program that fails tests may just not have its elections yet.
+        let Counts { without_leader, .. } = Counts::of(report.stages.iter().flat_map(|stage| &stage.tests));
+        if without_leader > 0 && report.failed == 0 {
+            let tests = output::count(without_leader as u64, "test");
+            return Some(format!(
+                "the program has not passed, because {tests} could not choose a leader. {CHOOSING_A_LEADER}"
+            ));
+        }
+
         let is_tested = |name: &str| {
             let tests = report.stages.iter().filter(|stage| stage.name == name).flat_map(|stage| &stage.tests);
             let Counts { passed, failed, .. } = Counts::of(tests);
@@ -240,6 +250,9 @@ impl TestSuite {
                 Some((step, Some(action))) => format!(":{}", parsed.lines.action(step, action)),
             };
             return Err(format!("{file}{line}: {}", refusal.reason).into());
+        }
+        if let Some(LineWarning { line, text }) = hidden_expectations(&parsed.scenario, &parsed.lines).first() {
+            return Err(format!("{file}:{line}: {text}").into());
         }
 
         let began = Instant::now();

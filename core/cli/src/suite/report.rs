@@ -5,7 +5,7 @@ use std::io;
 use std::io::Write;
 
 use raft_sim_scenario::characters::without_escape_codes;
-use raft_sim_suite::runner::Verdict;
+use raft_sim_suite::runner::{CHOOSING_A_LEADER, Verdict};
 use serde::Serialize;
 
 use super::lab::diagnosis::Diagnosis;
@@ -85,6 +85,8 @@ pub struct Counts {
     pub passed: usize,
     pub failed: usize,
     pub skipped: usize,
+    /// The part of the skipped tests that could not choose their leader.
+    pub without_leader: usize,
 }
 
 impl Counts {
@@ -93,7 +95,9 @@ impl Counts {
         for test in tests {
             counts.passed += usize::from(matches!(test.result, Verdict::Passed));
             counts.failed += usize::from(matches!(test.result, Verdict::Failed(_)));
-            counts.skipped += usize::from(matches!(test.result, Verdict::Skipped { .. }));
+            counts.skipped +=
+                usize::from(matches!(test.result, Verdict::Skipped { .. } | Verdict::NoChosenLeader { .. }));
+            counts.without_leader += usize::from(matches!(test.result, Verdict::NoChosenLeader { .. }));
         }
         counts
     }
@@ -102,7 +106,7 @@ impl Counts {
 impl Report {
     /// Counts the results.
     pub fn new(stages: Vec<StageResult>) -> Report {
-        let Counts { passed, failed, skipped } = Counts::of(stages.iter().flat_map(|stage| &stage.tests));
+        let Counts { passed, failed, skipped, .. } = Counts::of(stages.iter().flat_map(|stage| &stage.tests));
         Report { passed, failed, skipped, stages }
     }
 
@@ -127,8 +131,9 @@ impl Report {
                 "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" skipped=\"{}\" time=\"{}\">",
                 stage.name,
                 stage.tests.len(),
-                counts.failed,
-                counts.skipped,
+                // CI must not show such a run as green.
+                counts.failed + counts.without_leader,
+                counts.skipped - counts.without_leader,
                 seconds(stage.ms)
             );
             for test in &stage.tests {
@@ -164,21 +169,28 @@ impl TestResult {
             Verdict::Skipped { reason } => {
                 writeln!(xml, ">\n      <skipped message=\"{}\"/>\n    </testcase>", escaped(reason))
             }
+            Verdict::NoChosenLeader { reason } => writeln!(
+                xml,
+                ">\n      <failure message=\"{}\">{}</failure>\n    </testcase>",
+                escaped(reason),
+                escaped(CHOOSING_A_LEADER)
+            ),
             Verdict::Failed(failure) => writeln!(
                 xml,
                 ">\n      <failure message=\"{}\">{}</failure>\n    </testcase>",
                 escaped(failure.problem.lines().next().unwrap_or_default()),
                 escaped(&failure.text())
             ),
-            // The test has passed. `Verdict` is non-exhaustive, so the match needs a wildcard.
-            _ => writeln!(xml, "/>"),
+            Verdict::Passed => writeln!(xml, "/>"),
         };
     }
 
     /// Prints the line of the test.
     pub fn print(&self, out: &mut Output) -> io::Result<()> {
         match &self.result {
-            Verdict::Skipped { reason } => writeln!(out, "  skipped  {}: {reason}", self.title),
+            Verdict::Skipped { reason } | Verdict::NoChosenLeader { reason } => {
+                writeln!(out, "  skipped  {}: {reason}", self.title)
+            }
             Verdict::Failed(failure) => {
                 writeln!(out, "  FAILED   {}\n", self.title)?;
                 for line in failure.text().lines() {
@@ -186,7 +198,7 @@ impl TestResult {
                 }
                 writeln!(out)
             }
-            _ => writeln!(out, "  ok       {} ({} ms)", self.title, self.ms),
+            Verdict::Passed => writeln!(out, "  ok       {} ({} ms)", self.title, self.ms),
         }
     }
 }

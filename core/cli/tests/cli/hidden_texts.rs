@@ -1,4 +1,5 @@
-//! A printed scenario has no labels, so it must leave out the texts that the line `supplied` hides.
+//! The texts that the line `supplied` hides. A printed scenario has no labels, so it must leave them out, and no check
+//! passes with a hidden expectation.
 
 use raft_sim::scenario::{format, parse};
 use serde_json::Value;
@@ -38,4 +39,32 @@ fn a_result_of_explore_has_only_the_texts_that_are_shown() {
         let answer = raftlab(&[&search, options].concat(), &story("").replace("seed 3", seed));
         check_texts(&answer.out, has_supplied);
     }
+}
+
+#[test]
+fn a_hidden_expectation_fails_the_check_with_its_line_and_the_cure() {
+    let original = story("");
+    assert_eq!(raftlab(&["check", "-"], &original).code, 0);
+
+    let changed = original.replace("seed 3", "seed 4");
+    let line = 1 + changed.lines().position(|line| line.contains("expect leader")).expect("an expectation");
+    let link = raftlab(&["link", "-"], &changed).out;
+    for answer in [raftlab(&["check", "-"], &changed), raftlab(&["check", link.trim()], "")] {
+        let says = format!(":{line}: this \"expect\" is not checked");
+        assert!(answer.code == 1 && answer.out.contains(&says), "{}", answer.out);
+        assert!(
+            answer.out.contains("delete the line \"supplied\"") && !answer.out.contains("warning"),
+            "{}",
+            answer.out
+        );
+    }
+
+    let replay = raftlab(&["test", "--replay", "-", "--", "true"], &changed);
+    assert!(replay.code == 2 && replay.err.contains("is not checked"), "{}", replay.err);
+
+    let without = |word: &str| changed.lines().filter(|line| !line.contains(word)).collect::<Vec<_>>().join("\n");
+    for cured in [without("supplied "), without("expect ")] {
+        assert_eq!(raftlab(&["check", "-"], &cured).code, 0, "{cured}");
+    }
+    assert_eq!(raftlab(&["check", "#demo=leader-crash&seed=9"], "").code, 0);
 }

@@ -107,6 +107,29 @@ fn a_wrong_answer_gets_its_reason_without_escape_codes() {
 }
 
 #[test]
+fn a_program_does_not_pass_if_the_tests_cannot_choose_its_leader() {
+    let students = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/students/python");
+    let original = fs::read_to_string(students.join("raft.py")).expect("a program");
+    let templates = Path::new(env!("CARGO_MANIFEST_DIR")).join("templates/python");
+    let header = format!("import sys; sys.dont_write_bytecode = True; sys.path.append({templates:?})\n");
+    let options = ["--stage", "election", "--seeds", "1..2", "--junit", "results.xml"];
+
+    for (timer, code) in [("election", 0), ("election_timer", 1)] {
+        let program = header.clone() + &original.replace("\"election\"", &format!("\"{timer}\""));
+        let (answer, folder) = test("renamed", "", &options, &["-c", &program]);
+        assert!(answer.code == code && answer.out.contains(" 0 failed"), "{}{}", answer.out, answer.err);
+        assert_eq!(answer.err.contains("Name the election timer \"election\""), code == 1, "{}", answer.err);
+        let junit = fs::read_to_string(folder.join("results.xml")).expect("the results");
+        assert_eq!(junit.contains("<failure"), code == 1, "{junit}");
+    }
+
+    // This timer has the right name, but only counts ticks.
+    let ticks = program("", "a['effects'] = [dict(type='set_timer', timer='election', ms=10)]");
+    let (out, _) = replay("ticks", "at 1ms timeout S1\nrestart S1", &ticks);
+    assert!(out.contains("1 test could not choose a leader"), "{out}");
+}
+
+#[test]
 fn a_run_fails_if_what_it_was_asked_for_is_skipped() {
     let election = ["--stage", "election", "--random", "--seeds", "1..2"];
     let (answer, _) = test("skipped", "", &election, &[OWN_CLOCK]);

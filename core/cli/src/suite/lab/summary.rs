@@ -34,12 +34,12 @@ struct FailedTest<'a> {
 
 /// Prints the line of a stage.
 pub fn print_stage(stage: &StageResult, out: &mut Output) -> io::Result<()> {
-    let Counts { passed, failed, skipped } = Counts::of(&stage.tests);
+    let Counts { passed, failed, skipped, .. } = Counts::of(&stage.tests);
     let counts = [(passed, "passed"), (failed, "FAILED"), (skipped, "skipped")];
     let counts: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("{n} {word}")).collect();
 
     let reason = stage.tests.iter().find_map(|test| match &test.result {
-        Verdict::Skipped { reason } => Some(format!(": {reason}")),
+        Verdict::Skipped { reason } | Verdict::NoChosenLeader { reason } => Some(format!(": {reason}")),
         _ => None,
     });
     writeln!(out, "{:12} {}{}", stage.name, counts.join(", "), reason.unwrap_or_default())
