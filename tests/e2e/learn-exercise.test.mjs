@@ -303,7 +303,7 @@ test("an exercise with a rule and a condition keeps the student's steps", async 
   await button(page, "Check this rule").click();
   await result(page, /^Right: /);
   await axe(page);
-  await at(page, 2_000_000);
+  await command(page, "seek", { t: 2_000_000 });
   await result(page, /^You reached the goal/);
 });
 
@@ -339,7 +339,7 @@ test("no form of sharing has the sample solution, which the author keeps", async
     assert.doesNotMatch(text, /crash S2|trick/, form);
   }
   await reload(page);
-  assert.match(await scenario(page), /crash S2/);
+  await result(page, /^You reached the goal/);
 });
 
 test("a picture of a question lacks the link to its answer", async (t) => {
@@ -358,7 +358,7 @@ test("an exercise without steps waits, explains its missed limit, and each attem
   const page = await openPage(t, { hash });
   await result(page, "Your task");
   assert.deepEqual(await state(page).then(({ t, playing }) => [t, playing]), [0, false]);
-  await at(page, 1_100_000);
+  await command(page, "seek", { t: 1_100_000 });
   await result(page, /its time limit of 1s has ended/);
   await button(page, "Start over").click();
   await result(page, "Your task");

@@ -486,7 +486,14 @@ for (const [kind, goal] of [
       "at 0ms timeout S1",
     ];
     const page = await openPage(t, { ...STILL, hash: `${hashOf(exercise.join("\n"))}&in=tools` });
-    const rules = async () => (await scenario(page)).match(/^rule .*/gm);
+    const rules = async () => {
+      // Starting over moves the focus into the field for the rule, where the keys of the page do not work.
+      await button(page, /^Share$/).click();
+      const text = await page.getByRole("textbox", { name: "The same as text" }).inputValue();
+      await page.keyboard.press("Escape");
+      await page.locator("dialog").waitFor({ state: "detached" });
+      return text.match(/^rule .*/gm);
+    };
 
     for (const meanwhile of [settled, reload, () => saveAndReopen(page, "My attempt")]) {
       await editRule(page, "majority", "1");

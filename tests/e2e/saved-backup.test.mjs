@@ -83,7 +83,9 @@ const PARTS = {
     await visit(page, "#exam=2.mixed.easy.3.7");
     await page.getByText("Assign as homework").click();
     const download = page.waitForEvent("download");
+    const lastFile = page.waitForEvent("download", (file) => file.suggestedFilename() === "raft-exam-private.txt");
     await button(page, "Save a link for each student (CSV)").click();
+    await lastFile;
     await visit(page, readFileSync(await (await download).path(), "utf8").match(/#[^\s",]+/)[0]);
     await page.getByRole("radio").first().check();
   },

@@ -44,7 +44,9 @@ async function checkHandouts(page, ...handouts) {
 }
 
 async function download(page, control) {
-  const [file] = await Promise.all([page.waitForEvent("download"), control.click()]);
+  // The file for grading follows the links of a class.
+  const isHandout = (file) => file.suggestedFilename() !== "raft-exam-private.txt";
+  const [file] = await Promise.all([page.waitForEvent("download", isHandout), control.click()]);
   return file;
 }
 

@@ -17,7 +17,7 @@ pub const VIOLATES: &str = "This run has your rule, and violates a safety proper
 pub const STALLS: &str = "This run has your rule, and the cluster does not reach the goal of the run.";
 /// The message if no run fails.
 pub const NO_RUN: &str =
-    "Your rule fails in no simple run, but it is not right. Correct this answer to complete the step.";
+    "Your rule fails in no simple run, but it is not right. Correct this answer to solve the exercise.";
 /// The message about a right rule.
 pub const RIGHT: &str = "Right: your rule always gives the right answer. The run starts again with your rule.";
 /// The message about a run that has lost the header or the steps of its exercise, such as a counterexample.

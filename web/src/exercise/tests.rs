@@ -180,7 +180,7 @@ fn a_link_is_the_exercise_a_solution_or_an_attempt() {
 
 #[test]
 fn a_missed_time_limit_is_explained_once_it_is_over() {
-    for (within, says) in [(" within 1s", Some("its time limit of 1s has ended at 1.2")), ("", None)] {
+    for (within, says) in [(" within 1s", Some("its time limit of 1s has ended at 1200.0 ms")), ("", None)] {
         let mut playback = opened(read(&format!("raft 1\ngoal S2 is down{within}\nat 200ms stop Go.")));
         let mut missed_at = |millis| {
             while !playback.seek(Time::millis(millis)) {}
