@@ -152,7 +152,8 @@ test("overwritten writes are marked as lost, and the new leader's commits count"
   await charts.getByText("committed, then lost").waitFor();
   await charts.getByText(/^(9|10)\d committed/).waitFor();
   await page.getByRole("tab", { name: "Metrics" }).click();
-  await page.getByText(/Lost writes that a leader had already committed: (19|20)\d\./).waitFor({ state: "attached" });
+  await page.getByRole("button", { name: "Failed writes" }).click();
+  await page.getByText(/Lost writes that a leader had already committed: (19|20)\d\./).waitFor();
 });
 
 test("the writes of a load are counted apart from those of the clients", async (t) => {
