@@ -8,6 +8,7 @@ use raft_core::Time;
 use raft_sim::metrics::seeds::{Plan, Samples};
 use raft_sim::scenario::{Action, Scenario, parse};
 use raft_sim::timeline::compare::{Contrast, Knob, Measure, Pair};
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::run::Run;
 
 /// Both, until a time.
@@ -131,7 +132,8 @@ fn one_run_and_many_seeds_have_the_same_time_until_the_next_commit() {
     for (until, expected) in [(170, 70), (200, 80)].map(|(until, wait)| (Time::millis(until), Time::millis(wait))) {
         let pair = played(&parsed.scenario, "protocol.raft.multi-paxos", until);
         assert_eq!(pair.runs().map(|run| run.world().metrics().longest_until_commit(until)), [expected; 2]);
-        let mut samples = Samples::new(Plan::new(parsed.clone(), Time::ZERO, Some(until)), 0..2);
+        let mut samples =
+            Samples::new(Plan::new(BuiltIn::of(parsed.scenario.clone()).unwrap(), Time::ZERO, Some(until)), 0..2);
         while !samples.go(7) {}
         assert_eq!(samples.found().iter().map(|run| run.longest_until_commit).max(), Some(expected.0));
     }

@@ -7,6 +7,7 @@ use raft_sim::checks::safety::SafetyProperty;
 use raft_sim::explore::{Budget, Explorer, Goal, Minimiser, Start};
 use raft_sim::scenario::{Action, Predicate, Scenario, Who, format, parse};
 use raft_sim::world::broken_rules::Bug;
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::run::Run;
 
@@ -203,7 +204,7 @@ fn it_goes_on_from_the_end_of_a_scenario() {
     let text = "raft 1\nservers 3\nset network manual\nset election-timeout 5s..6s\nbug double-vote\n\
                 at 0ms timeout S1\nat 10ms timeout S3\nafter 1ms deliver S1->S2 vote\n";
     let scenario = parse(text).expect("a scenario").scenario;
-    let start = Start::end_of(scenario.clone(), 1_000).expect("it ends");
+    let start = Start::end_of(BuiltIn::of(scenario.clone()).unwrap(), 1_000).expect("it ends");
     let found = short(&start, Budget::default()).scenario();
     assert_eq!(found.steps[..3], scenario.steps[..]);
     assert_eq!((&found.settings, found.servers.len()), (&scenario.settings, 3), "the world is the one that was given");
@@ -213,7 +214,7 @@ fn it_goes_on_from_the_end_of_a_scenario() {
 #[test]
 fn it_finds_what_else_is_looked_for() {
     let scenario = parse("raft 1\nservers 3\nset network manual\n").expect("a scenario").scenario;
-    let start = Start::end_of(scenario, 1_000).expect("it ends");
+    let start = Start::end_of(BuiltIn::of(scenario).unwrap(), 1_000).expect("it ends");
     let leads = Predicate::LeaderIs(Who::Server(raft_core::ServerId(2)));
     let mut explorer = Explorer::new(start, Budget::default(), 0).toward(Goal::Holds(leads.clone()));
     assert!(explorer.run(1_000_000).found);
@@ -240,7 +241,7 @@ fn the_benchmark_of_the_search_covers_each_safety_bug() {
 fn a_shortened_run_with_leases_still_needs_its_bug() {
     let text = "raft 1\nservers 3\nclients 3\nset latency 1ms\nset reads lease\nset check-quorum on\n\
                 bug read-without-quorum\nat 0ms timeout S1\nat 150ms mark ready\n";
-    let start = Start::end_of(parse(text).expect("a scenario").scenario, 1_000).expect("it ends");
+    let start = Start::end_of(BuiltIn::of(parse(text).expect("a scenario").scenario).unwrap(), 1_000).expect("it ends");
     for seed in 0..effort::runs(100) {
         let mut explorer = Explorer::new(start.clone(), Budget::default(), seed);
         assert!(explorer.run(MOST_EVENTS).found);

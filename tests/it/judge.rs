@@ -35,6 +35,7 @@ use raft_sim::scenario::{Scenario, Step, Trigger, format, parse};
 use raft_sim::text::{Form, Text};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::event_log::{Record, Trace};
 
 use self::answers::Asked;
@@ -286,11 +287,11 @@ impl Judge {
 
     /// Judges the result of a search that visits about so many worlds.
     fn search(&mut self, question: Question, world: &World, worlds: usize) -> Option<(Text, String)> {
-        let found = Search::new(Goal::of(question, world), world).advance(worlds).clone();
+        let found = Search::new(Goal::of(question, world), BuiltIn::of(world).unwrap()).advance(worlds).clone();
         let (mut after, mut count) = (world.clone(), None);
         match &found {
             Found::NotYet => return None,
-            Found::None { .. } => {}
+            Found::None { .. } | Found::NoRepair => {}
             Found::Way(steps) => {
                 after.step_until(world.now(), 1_000, &mut Trace::silent());
                 count = Some(steps.len());

@@ -13,6 +13,7 @@ use raft_sim::explore::{Budget, Chance, Explorer, PHASE, Start};
 use raft_sim::formats::share_link::{View, encode};
 use raft_sim::scenario::{Protocol, Scenario, format, parse};
 use raft_sim::world::World;
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::event_log::{Trace, What};
 use raft_sim::world::run::Run;
 
@@ -154,7 +155,8 @@ fn start_with_leases(seed: u64) -> Scenario {
 #[test]
 fn the_explorer_finds_nothing_in_correct_raft_with_leases() {
     for seed in 0..effort::runs(50) {
-        let start = Start::end_of(start_with_leases(seed), 100_000).expect("its steps are possible");
+        let start =
+            Start::end_of(BuiltIn::of(start_with_leases(seed)).unwrap(), 100_000).expect("its steps are possible");
         let mut explorer = Explorer::new(start, Budget::default(), seed);
         explorer.run(4 * PHASE);
 

@@ -10,6 +10,7 @@ use raft_sim::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Spread, Unit};
 use raft_sim::scenario::{Action, Protocol, Scenario, Who, format, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::broken_rules::Bug;
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::run::Run;
 
@@ -117,7 +118,7 @@ fn six_numbers() -> [&'static Measure; 6] {
 fn the_six_numbers_differ_only_after_a_change_of_the_leader() {
     let numbers = |steps: &str| {
         let parsed = parse(&format!("raft 1\nset latency 10ms\nset pre-vote on\nat 0ms timeout S1\n{steps}")).unwrap();
-        let plan = Plan::new(parsed, Time::ZERO, Some(Time::seconds(1)));
+        let plan = Plan::new(BuiltIn::of(parsed.scenario).unwrap(), Time::ZERO, Some(Time::seconds(1)));
         Protocol::ALL.map(|protocol| {
             let run = plan.with_protocol(protocol).unwrap().sample(1);
             six_numbers().map(|measure| (measure.of)(&run).unwrap())
@@ -146,7 +147,7 @@ fn the_docs_have_the_six_numbers_for_a_crash_of_the_leader() {
         parsed.scenario.starts[1..].iter_mut().for_each(|start| start.log.extend(vec![(Term(1), None); uncommitted]));
         for protocol in Protocol::ALL {
             parsed.scenario.protocol = protocol;
-            let plan = Plan::new(parsed.clone(), Time::ZERO, None);
+            let plan = Plan::new(BuiltIn::of(parsed.scenario.clone()).unwrap(), Time::ZERO, None);
             let samples = Vec::from_iter((0..seeds).map(|seed| plan.sample(seed)));
             assert!(plan.summary(&samples).is_well());
             let cells = six_numbers().map(|measure| {

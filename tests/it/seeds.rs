@@ -48,7 +48,7 @@ fn is_due(warning: &Warning, run: &Run) -> bool {
         Stall::NoCommit { .. } => !set.no_op,
         // Who times out at nearly the same time splits the votes, again and again (§5.2).
         Stall::NoLeader => spread.0 < 4 * set.latency.end.0,
-        Stall::LeftBehind { .. } => false,
+        Stall::LeftBehind { .. } | Stall::NoApply { .. } => false,
     }
 }
 

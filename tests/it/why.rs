@@ -8,6 +8,7 @@ use raft_sim::scenario::{Action, parse};
 use raft_sim::text::Text;
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::kv_store::ClientId;
 use raft_sim::world::node_host::Server;
 use raft_sim::world::rng::{Purpose, Random};
@@ -86,7 +87,7 @@ fn what_it_would_take_does_it() {
         let world = timeline.run().world().clone();
         for question in questions(&world).into_iter().step_by(5) {
             let goal = Goal::of(question, &world);
-            let mut search = Search::new(goal.clone(), &world);
+            let mut search = Search::new(goal.clone(), BuiltIn::of(&world).unwrap());
             match search.advance(600).clone() {
                 Found::Way(way) => {
                     ways += 1;
@@ -99,7 +100,7 @@ fn what_it_would_take_does_it() {
                         world.now()
                     );
                 }
-                Found::None { .. } | Found::NotYet => none += 1,
+                Found::None { .. } | Found::NoRepair | Found::NotYet => none += 1,
             }
         }
     });
@@ -121,7 +122,9 @@ fn what_would_make_a_wrong_answer_right_makes_it_right() {
         let step = parse(&format!("raft 1\nservers 5\nwhen {predicate} note x\n")).expect(predicate).scenario;
         let raft_sim::scenario::Trigger::When { predicate: wanted, .. } = &step.steps[0].trigger else { panic!() };
         let goal = Goal::Holds(Box::new(wanted.clone()));
-        let Found::Way(way) = Search::new(goal.clone(), timeline.run().world()).finish() else { panic!("{predicate}") };
+        let Found::Way(way) = Search::new(goal.clone(), BuiltIn::of(timeline.run().world()).unwrap()).finish() else {
+            panic!("{predicate}")
+        };
         assert!(way.len() <= most, "{predicate}: {way:?}");
         walk(&mut timeline, &way);
         assert!(goal.is_reached(timeline.run().world()), "{predicate}: {way:?}");
@@ -265,7 +268,8 @@ fn joint_consensus_is_counted_in_both_configurations() {
 #[test]
 fn the_shortest_way_to_lead_is_a_timeout_and_a_vote() {
     let timeline = at("raft 1\nservers 3\nset network manual\n", 0);
-    let Found::Way(way) = Search::new(Goal::Leads(ServerId(2)), timeline.run().world()).finish() else {
+    let Found::Way(way) = Search::new(Goal::Leads(ServerId(2)), BuiltIn::of(timeline.run().world()).unwrap()).finish()
+    else {
         panic!("there is a way")
     };
     let words: Vec<Text> = way.iter().map(|step| narration::why::step(timeline.run().world(), step)).collect();
@@ -278,7 +282,7 @@ fn the_shortest_way_to_lead_is_a_timeout_and_a_vote() {
 #[test]
 fn an_election_of_nine_is_found_within_the_bound() {
     let timeline = at("raft 1\nservers 9\nset network manual\n", 0);
-    let found = Search::new(Goal::Leads(ServerId(9)), timeline.run().world()).finish();
+    let found = Search::new(Goal::Leads(ServerId(9)), BuiltIn::of(timeline.run().world()).unwrap()).finish();
     assert!(matches!(&found, Found::Way(way) if way.len() == 9), "{found:?}");
 }
 
@@ -288,7 +292,9 @@ fn where_a_majority_is_gone_for_good_there_is_a_way_by_restarts() {
     let timeline = at(&story, 10);
     let told = told(&timeline, "why is nobody leader");
     assert!(told.iter().any(|line| line.contains("Voters that are up: 1 of 3 (S3). A majority is 2.")), "{told:#?}");
-    let Found::Way(way) = Search::new(Goal::SomeLeader, timeline.run().world()).finish() else { panic!("a way") };
+    let Found::Way(way) = Search::new(Goal::SomeLeader, BuiltIn::of(timeline.run().world()).unwrap()).finish() else {
+        panic!("a way")
+    };
     assert!(way.iter().any(|step| matches!(step, Step::Do(Action::Restart(_)))), "{way:?}");
 }
 
@@ -332,7 +338,7 @@ fn a_client_waits_for_its_entry_and_that_for_copies() {
             .any(|line| line.contains("Voters that are known to store entry 2: 1 of 3 (S1). A majority is 2. · §5.3")),
         "{told:#?}"
     );
-    let way = Search::new(Goal::Answered(ClientId(1), Some(1)), timeline.run().world()).finish();
+    let way = Search::new(Goal::Answered(ClientId(1), Some(1)), BuiltIn::of(timeline.run().world()).unwrap()).finish();
     assert!(matches!(&way, Found::Way(way) if way.len() == 2), "{way:?}");
 }
 

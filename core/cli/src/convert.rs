@@ -67,6 +67,7 @@ impl Link {
 
         if let Some(at) = open.view.at
             && open.view.event.is_none()
+            && !open.needs_program
             && let Some(parsed) = open.document.scenario()
         {
             let mut timeline = Timeline::new(parsed.scenario);

@@ -37,6 +37,8 @@ pub struct OpenDocument {
     pub name: String,
     /// Set if `&seed` or `&servers` has turned a story of the library into a run without captions and expectations.
     pub variant: Option<Variant>,
+    /// True if its link says that a user's program has played it.
+    pub needs_program: bool,
     // The parameters of the link, as it has them. They are checked only when they are used.
     detour: Option<String>,
     stop: Option<String>,
@@ -48,11 +50,18 @@ pub fn is_link(argument: &str) -> bool {
     Route::is_link(argument) && !Path::new(argument).exists()
 }
 
+/// Returns true if a file has the name of a program's recording, or of another trace.
+pub fn is_recording(file: &str) -> bool {
+    extension(Path::new(file)) == "jsonl"
+}
+
 impl OpenDocument {
     /// Reads what an argument names. The error has a line for each mistake: its position, the text and a correction.
     pub fn read(file: &str) -> Result<OpenDocument, String> {
         let link = if is_link(file) {
             file.to_owned()
+        } else if is_recording(file) {
+            return Err(format!("{file}: a recording is no scenario: pass it to `raftlab open` or `raftlab trace`"));
         } else if ["svg", "png"].contains(&&*extension(Path::new(file))) {
             link_in(&read_bytes(file, MOST_PICTURE_BYTES)?).ok_or_else(|| {
                 format!("{file}: the picture contains no link: only a picture that the playground has saved does")
@@ -77,6 +86,7 @@ impl OpenDocument {
             view: View::default(),
             name: file.into(),
             variant: None,
+            needs_program: false,
             detour: None,
             stop: None,
             moves: None,
@@ -84,14 +94,25 @@ impl OpenDocument {
     }
 
     fn of_link(link: &str) -> Result<OpenDocument, String> {
-        let Route { place, view, detour, stop, moves, .. } = Route::parse(link).map_err(|error| error.to_string())?;
+        let Route { place, view, detour, stop, moves, needs_program, .. } =
+            Route::parse(link).map_err(|error| error.to_string())?;
         let source = text_at(place)?;
         let document = parse_strictly(&source).map_err(|mistake| LinkError::Scenario(mistake).to_string())?;
         if view.compare.is_some() {
             note("the link compares two clusters: this is the run without `&compare`");
         }
 
-        let mut open = OpenDocument { document, source, view, name: "link".into(), variant: None, detour, stop, moves };
+        let mut open = OpenDocument {
+            document,
+            source,
+            view,
+            name: "link".into(),
+            variant: None,
+            needs_program,
+            detour,
+            stop,
+            moves,
+        };
         if view.seed.is_some() || view.servers.is_some() {
             open.apply_seed_and_servers().map_err(|error| format!("with its `&servers`: {error}"))?;
         }
@@ -239,6 +260,7 @@ impl OpenDocument {
                 // The document has the seed and the servers already.
                 view: View { seed: None, servers: None, ..self.view },
                 stop: self.stop.clone(),
+                needs_program: self.needs_program,
                 ..Place::Scenario(Arc::new(self.document.first_run().scenario.clone())).into()
             },
         };

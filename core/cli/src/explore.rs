@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use clap::{Args, ValueHint};
 use cpu_time::ThreadTime;
 use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_explore::{Budget, Goal, Minimiser, PHASE, Start};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::budget::Fault;
@@ -173,6 +174,7 @@ impl Explore {
         }
         scenario.hide_outdated_texts();
 
+        let scenario = BuiltIn::of(scenario).map_err(|why| format!("{file}: {why}"))?;
         let start = match moment {
             Some(at) => Start::moment(scenario, at, MAX_EVENTS),
             None => Start::end_of(scenario, MAX_EVENTS),

@@ -52,8 +52,19 @@ pub struct Loaded {
 }
 
 impl Loaded {
-    /// Returns the run of a scenario. A lesson or a level is an error.
+    /// Returns a scenario for the built-in servers. A lesson, a level or the run of a program is an error.
     pub fn of_scenario(open: &OpenDocument) -> Result<Loaded, String> {
+        if open.needs_program {
+            return Err(
+                "link: a program has played this run, and this command has only the built-in servers: pass the \
+                        link to `raftlab play` or `raftlab test --replay`, or delete its `&program=missing`"
+                    .into(),
+            );
+        }
+        Loaded::for_any_servers(open)
+    }
+
+    fn for_any_servers(open: &OpenDocument) -> Result<Loaded, String> {
         let parsed = open.document.scenario().ok_or_else(|| {
             let reason = match open.document.kind() {
                 DocumentKind::Level => "the line \"level\" makes this a level",
@@ -164,4 +175,9 @@ fn run_to_last_step(timeline: &mut Timeline) {
 /// Reads a scenario. The error has a line for each mistake: its position, the wrong text and a correction.
 pub fn load(file: &str) -> Result<Loaded, String> {
     Loaded::of_scenario(&OpenDocument::read(file)?)
+}
+
+/// Reads a scenario that the user's program is to play.
+pub fn load_for_program(file: &str) -> Result<Parsed, String> {
+    Ok(Loaded::for_any_servers(&OpenDocument::read(file)?)?.parsed())
 }

@@ -4,7 +4,7 @@ use clap::{Args, ValueHint};
 use raft_sim_traces as foreign_traces;
 use serde_json::json;
 
-use crate::document::OpenDocument;
+use crate::document::{OpenDocument, is_recording};
 use crate::outcome::Outcome;
 use crate::output::Output;
 use crate::page::{PageOptions, Request, file_name, with_element};
@@ -38,10 +38,6 @@ impl Open {
         let handler = |request: &Request| (request.route == "GET /").then(|| ("text/html", page.clone()));
         self.page.serve(&link, out, &handler)
     }
-}
-
-fn is_recording(file: &str) -> bool {
-    std::path::Path::new(file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("jsonl"))
 }
 
 /// Returns an element that drops a recording on the page, as a user does with a file.

@@ -26,7 +26,7 @@ use raft_sim_suite::run::Until;
 use raft_sim_suite::watch::with_implied_check;
 use raft_sim_suite::{Played, What, refused};
 
-use crate::input::load;
+use crate::input::load_for_program;
 use crate::outcome::Outcome;
 use crate::output::Output;
 use crate::page::{PageOptions, Request, Response, refusal, with_element};
@@ -79,7 +79,7 @@ impl Play {
             return Ok(Arc::new(Scenario { title: self.program.name(), servers, ..Scenario::default() }));
         };
 
-        let story = with_implied_check(load(file)?.scenario());
+        let story = with_implied_check(load_for_program(file)?.scenario);
         match refused(&story) {
             Some(refusal) => Err(format!("{file}: {}", refusal.reason)),
             None => Ok(Arc::new(story)),
@@ -140,7 +140,7 @@ impl Backend {
     }
 }
 
-/// Returns the moment at which a run fails, with the server of its last step selected.
+/// Returns the moment of a failure or of its possible cause, with the server of its last step selected.
 fn view_of_failure(played: &Played) -> View {
     let Some(problem) = played.problem.as_ref().filter(|problem| !problem.is_of_scenario()) else {
         return View::default();
@@ -152,7 +152,7 @@ fn view_of_failure(played: &Played) -> View {
     });
     // A missed expectation is not the fault of the last step.
     let select = if matches!(problem, Problem::Expected { .. }) { None } else { last_server };
-    View { at: Some(played.end), select, ..View::default() }
+    View { at: Some(played.possible_cause().map_or(played.end, |cause| cause.at)), select, ..View::default() }
 }
 
 /// A program that is built again when its files have changed.

@@ -6,6 +6,7 @@
 pub mod links;
 pub mod votes;
 pub mod copies;
+pub mod reports;
 
 use raft_core::{Membership, ServerId, Tally};
 use raft_sim_engine::world::World;

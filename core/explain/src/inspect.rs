@@ -57,6 +57,7 @@ pub use self::reason::{Claim, Reason};
 use crate::exchange::Followed;
 pub use crate::facts::copies::holders;
 use crate::facts::copies::holds;
+pub use crate::facts::reports::has_stored_in_term;
 use crate::why::{PastEvent, Question, entry_at_index};
 
 /// Something that has a reason and a history.

@@ -20,6 +20,7 @@ use alloc::vec::Vec;
 use raft_core::{Note, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::outside::Reportable;
 use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::RunByMove;
 use raft_sim_scenario::text::{Form, Text};
@@ -93,7 +94,9 @@ pub fn caption<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) ->
     }
 
     match latest_note(run) {
-        Some(note) if !have_roles_changed_since_note(past.clone()) => Situation::Note.says(note),
+        Some(note) if run.world().problem().is_none() && !have_roles_changed_since_note(past.clone()) => {
+            Situation::Note.says(note)
+        }
         _ => without_notes(run.world(), &mut { past }),
     }
 }
@@ -113,6 +116,13 @@ pub fn caption_inside_step(position: &RunByMove, past: &mut dyn Iterator<Item = 
 
 /// Returns the caption of a moment about which its author says nothing.
 pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> Caption {
+    if world.problem().is_some() {
+        return Situation::Note.says(text!("The program has failed, so the run ends here."));
+    }
+    if world.omits(Reportable::Role) {
+        return Situation::Calm.says(text!("The program reports no roles, so the leader is unknown."));
+    }
+
     let cluster = Cluster::of(world);
     if let Some(caption) = cluster.repeated_elections() {
         return caption;

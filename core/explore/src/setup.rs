@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_engine::world::run::Run;
@@ -27,9 +28,9 @@ pub enum Start {
 
 impl Start {
     /// Returns a moment of a scenario as a start. The remaining steps of the scenario are removed.
-    pub fn moment(scenario: Scenario, at: Time, events: usize) -> Result<Start, String> {
+    pub fn moment(scenario: BuiltIn<Scenario>, at: Time, events: usize) -> Result<Start, String> {
         let mut trace = Trace::silent();
-        let mut run = Run::new(Arc::new(scenario), &mut trace);
+        let mut run = Run::new(Arc::new(scenario.into_inner()), &mut trace);
         if !run.advance(at, events, &mut trace) {
             return Err(format!("the scenario does not reach {at} within {events} events"));
         }
@@ -37,8 +38,8 @@ impl Start {
     }
 
     /// Returns the end of a scenario as a start, after all its steps.
-    pub fn end_of(scenario: Scenario, events: usize) -> Result<Start, String> {
-        let (run, has_ended) = Run::played(scenario, events);
+    pub fn end_of(scenario: BuiltIn<Scenario>, events: usize) -> Result<Start, String> {
+        let (run, has_ended) = Run::played(scenario.into_inner(), events);
         if !has_ended {
             return Err(format!("the scenario does not reach its last step within {events} events"));
         }

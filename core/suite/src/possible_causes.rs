@@ -7,10 +7,10 @@ mod elections;
 mod replication;
 
 use alloc::collections::BTreeMap;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Position, RoleName, ServerId, Term, Time};
+use raft_sim_engine::programs::checks::PossibleCause;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::programs::contract::{Effect, Input, Report, Terms, kind};
 use raft_sim_scenario::programs::extensions::Extensions;
@@ -20,7 +20,7 @@ use super::records::{Record, What};
 use super::timers::first_timer_mistake;
 
 /// Describes the possible cause of a condition that does not hold at the end of a run.
-pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Record]) -> Option<String> {
+pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Record]) -> Option<PossibleCause> {
     let steps = program_steps(records);
     match condition {
         // The scenario forbids something that has happened, as in `expect not C1 got ok`.
@@ -35,7 +35,7 @@ pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Re
     }
 }
 
-fn cause_of_stall(steps: &[ProgramStep], world: &World, records: &[Record]) -> Option<String> {
+fn cause_of_stall(steps: &[ProgramStep], world: &World, records: &[Record]) -> Option<PossibleCause> {
     // A program that keeps its own time needs no timers.
     let has_timers = world.extensions() == Extensions::default();
     if has_timers && let Some(mistake) = first_timer_mistake(records) {

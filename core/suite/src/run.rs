@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, ServerId, Time};
 use raft_sim_engine::checks::linearizability::Verdict;
-use raft_sim_engine::programs::checks::Problem;
+use raft_sim_engine::programs::checks::{PossibleCause, Problem};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{self, Failure, Trace};
 use raft_sim_engine::world::network::{Loss, Parcel, Place};
@@ -48,6 +48,14 @@ pub struct Played {
     pub supports: Vec<Feature>,
     /// True if the check of linearizability has given up.
     pub is_unchecked: bool,
+}
+
+impl Played {
+    /// Returns the typical mistake that explains a missed expectation, which can be long before the end.
+    pub fn possible_cause(&self) -> Option<&PossibleCause> {
+        let Some(Problem::Expected { cause, .. }) = &self.problem else { return None };
+        cause.as_ref()
+    }
 }
 
 /// The author of further steps.

@@ -5,15 +5,15 @@
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
-use alloc::string::String;
 
 use raft_core::{RoleName, ServerId};
+use raft_sim_engine::programs::checks::PossibleCause;
 use raft_sim_scenario::programs::contract::{Answer, Effect, Input};
 
 use super::records::{Record, What};
 
 /// Describes the first timer of a run that is missing, or that fires in the wrong role.
-pub(crate) fn first_timer_mistake(records: &[Record]) -> Option<String> {
+pub(crate) fn first_timer_mistake(records: &[Record]) -> Option<PossibleCause> {
     let mut programs: BTreeMap<ServerId, ProgramTimers> = BTreeMap::new();
     for Record { at, what } in records {
         let What::Step { server, input, answer: Some(answer) } = what else { continue };
@@ -30,7 +30,7 @@ pub(crate) fn first_timer_mistake(records: &[Record]) -> Option<String> {
 
         let Some(role) = timers.role else { continue };
         if let Some(mistake) = leftover_timer(input, answer, old_role, role).or(timers.missing_timer(role)) {
-            return Some(format!("at {at}, {server} {mistake}"));
+            return Some(PossibleCause { at: *at, clause: format!("at {at}, {server} {mistake}") });
         }
     }
     None

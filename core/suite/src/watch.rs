@@ -102,7 +102,7 @@ impl Watch {
         let Some(election) = idle_term.needless_election(&step, &watched.state) else { return Ok(()) };
         // A program that keeps its own time needs no timers.
         let cause = if extensions == Extensions::default() { first_timer_mistake(records) } else { None };
-        Err(Fault { kind: IDLE_TERM, text: format!("{election}.{}", cause_sentence(cause.as_deref())) })
+        Err(Fault { kind: IDLE_TERM, text: format!("{election}.{}", cause_sentence(cause.as_ref())) })
     }
 
     /// Describes a vote for a server that has never been in the voter's term.

@@ -5,6 +5,7 @@ use raft_sim::explain::inspect::answer;
 use raft_sim::explain::why::{Found, Goal, Question, Search, Step};
 use raft_sim::explore::Chance;
 use raft_sim::scenario::format_action;
+use raft_sim::world::built_in::BuiltIn;
 use raft_sim::world::kv_store::ClientId;
 
 use super::{at, runs};
@@ -76,7 +77,9 @@ fn the_search_first_tries_plain_repairs() {
     ] {
         let mut timeline = at(text, 1_000);
         let goal = Goal::of(question, timeline.run().world());
-        let Found::Way(way) = Search::new(goal.clone(), timeline.run().world()).finish() else { panic!("{text}") };
+        let Found::Way(way) = Search::new(goal.clone(), BuiltIn::of(timeline.run().world()).unwrap()).finish() else {
+            panic!("{text}")
+        };
         let mut actions = Vec::new();
         for step in way {
             match step {

@@ -25,7 +25,7 @@ use self::requests::{play, watch_files};
 use super::screen_route::{self, Occasion};
 use super::url;
 use crate::dom::{browser, scheduler};
-use crate::program::{script as editor, stored, text as texts};
+use crate::program::{failed_run, script as editor, stored, text as texts};
 use crate::rules::text::first_difference;
 use crate::state::app_state::Page;
 use crate::state::comparison::{SideRun, SideRuns};
@@ -35,9 +35,6 @@ use crate::state::playback::{Edit, LOOKAHEAD, Playback, for_program};
 use crate::state::quiz::Halt;
 use crate::state::scenarios::is_default_title;
 use crate::text::common::moment;
-
-/// The part of a failed run that plays when it opens.
-const LEAD_IN: Time = Time::millis(50);
 
 /// The size of the cluster that replaces a run which the program does not play.
 const NEW_CLUSTER_SIZE: u32 = 3;
@@ -115,7 +112,7 @@ pub fn follow(page: Page) {
     }
 }
 
-/// Plays a run for *Compare* once the program is free.
+/// Plays a run for a tool, such as *Compare*, once the program is free.
 fn play_beside(page: Page, run: SideRun) {
     if state(page).is_busy.get() {
         return scheduler::later(POLL_MILLIS, move || play_beside(page, run));
@@ -230,16 +227,11 @@ fn open_new_cluster(page: Page, reason: Option<Text>) {
     }
 }
 
-/// Opens a recording of the editor's program a little before its end.
+/// Opens a recording of the editor's program.
 pub fn show_recording(page: Page, text: &str) {
     let Some(played) = recording::read(text) else { return };
-    let at = played.end.since(LEAD_IN);
-    let scenario = recording::shown(played);
-    let answers = scenario.programs.clone();
-
     adopt_code(page);
-    page.enter_run(OpenRun::new(scenario).on(Servers::Program), at, true);
-    page.apply(Edit::NewProgram(answers));
+    failed_run::open(page, played, Servers::Program);
     state(page).test_run.replace(Some(page.scenario()));
 }
 

@@ -1,4 +1,4 @@
-//! Lets the user's program play both branches before they are compared. The answers that a branch has kept can come
+//! Lets the user's program play both runs before they are compared. The answers that a branch has kept can come
 //! from an earlier version of the program, and can end before the other branch does.
 
 use std::cell::RefCell;
@@ -16,7 +16,7 @@ use crate::state::open_run::Servers;
 /// Asks for the answers that a comparison needs. The returned function gives `None` until all have come, and
 /// subscribes to that. Then it gives the comparison, once.
 pub(super) fn with_answers(page: Page, comparison: Comparison) -> impl Fn() -> Option<Comparison> {
-    let is_live = matches!(comparison.pairing, Pairing::Branch(_))
+    let is_live = matches!(comparison.pairing, Pairing::Branch(_) | Pairing::Contrast(_))
         && page.read(|playback| playback.servers() == Servers::Program);
     let scenarios = comparison.sides.iter().map(|side| Scenario::clone(side.timeline.scenario()));
     let asked: Vec<(usize, Scenario)> =

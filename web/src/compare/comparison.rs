@@ -23,7 +23,7 @@ use super::text::{self as texts, Name};
 use super::with_raft::{ServerSearch, for_raft};
 use crate::state::branch_name::all_differences;
 use crate::state::comparison::GivenRuns;
-use crate::state::playback::Playback;
+use crate::state::playback::{Playback, for_program};
 
 /// The number of events of each run in one piece of work.
 const EVENTS_PER_CALL: usize = 200;
@@ -147,7 +147,7 @@ impl Comparison {
         };
 
         Ok(Comparison {
-            further_changes: further_changes(playback, &pairing),
+            further_changes: further_changes(playback, &pairing, &sides),
             pair: pair_of(&sides),
             server_search: (pairing == Pairing::Raft).then(ServerSearch::default),
             measured: None,
@@ -266,7 +266,13 @@ fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {
             vec![open_run_as(this), Side::new(texts::branch(here, other), Scenario::clone(&other.scenario))]
         }
         Pairing::Contrast(contrast) => {
-            let adapted = contrast.adapted(here).map_err(|error| texts::cannot_repeat(error.text()))?;
+            let mut adapted = contrast.adapted(here).map_err(|error| texts::cannot_repeat(error.text()))?;
+            if playback.has_live_program()
+                && let [Ok(first), Ok(second)] = adapted.each_ref().map(|(scenario, _)| for_program(scenario))
+            {
+                adapted = [(first, Vec::new()), (second, Vec::new())];
+            }
+
             let mut sides = Vec::new();
             for ((scenario, impossible), value) in adapted.into_iter().zip(contrast.sides) {
                 sides.push(Side { impossible, ..Side::new(texts::cluster(contrast.knob, value), scenario) });
@@ -309,13 +315,14 @@ fn measured_period(playback: &Playback, pairing: &Pairing, sides: &[Side], playe
 }
 
 /// A program has answered only up to the end of its run, so that run cannot be made longer.
-fn has_program(sides: &[Side]) -> bool {
+pub(super) fn has_program(sides: &[Side]) -> bool {
     sides.iter().any(|side| side.timeline.scenario().programs.are_needed())
 }
 
-fn further_changes(playback: &Playback, pairing: &Pairing) -> Option<Text> {
-    // A program has answers only for its own run.
-    if matches!(pairing, Pairing::Contrast(_) | Pairing::Modes(_)) && playback.scenario().programs.are_needed() {
+fn further_changes(playback: &Playback, pairing: &Pairing, sides: &[Side]) -> Option<Text> {
+    // The choice names a protocol or a setting that only the built-in servers have, or the open run is a recording.
+    let is_of_settings = matches!(pairing, Pairing::Contrast(_) | Pairing::Modes(_));
+    if is_of_settings && playback.scenario().programs.are_needed() && !has_program(sides) {
         return Some(texts::WITHOUT_PROGRAM.into());
     }
 

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
-use super::comparison::{Comparison, Pairing, is_fix};
+use super::comparison::{Comparison, Pairing, has_program, is_fix};
 use super::player::Player;
 use super::text as texts;
 use crate::components::link_notice::LinkNotice;
@@ -60,6 +60,7 @@ fn route(model: &Model, comparison: &Comparison) -> Option<Route> {
     let route = Route { view, compared_until: (end > at).then_some(end), ..Route::default() };
 
     match comparison.pairing {
+        Pairing::Contrast(_) if has_program(&comparison.sides) => None,
         Pairing::Contrast(_) => Some(Route { place: Place::Scenario(model.playback.shared_scenario()), ..route }),
         Pairing::Modes(workload) => Some(Overlay::CompareModes(workload).into()),
         // A link contains only one branch. But an unchanged story of the library opens with a second one, its *fix*,

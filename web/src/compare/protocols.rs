@@ -3,8 +3,9 @@
 use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Samples, Spread};
 use raft_sim_engine::timeline::compare::Unit;
+use raft_sim_engine::world::built_in::BuiltIn;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Scenario, format, parse};
 
 use super::run_difference::{row, unit_of};
 use super::text as texts;
@@ -22,7 +23,7 @@ impl SeedRuns {
     /// Prepares the runs of two scenarios until a time.
     pub fn new(scenarios: [&Scenario; 2], until: Time) -> Option<SeedRuns> {
         let [first, second] = scenarios.map(|scenario| {
-            let plan = Plan::new(parse(&format(scenario)).ok()?, Time::ZERO, Some(until));
+            let plan = Plan::new(BuiltIn::of(scenario.clone()).ok()?, Time::ZERO, Some(until));
             Some(Samples::new(plan.with_protocol(scenario.protocol).ok()?, 0..SEEDS))
         });
         Some(SeedRuns { sides: [first?, second?] })
@@ -71,7 +72,7 @@ fn push_percentile_rows(rows: &mut Vec<Vec<Text>>, title: &'static str, unit: Un
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_scenario::Protocol;
+    use raft_sim_scenario::{Protocol, parse};
 
     use super::*;
 

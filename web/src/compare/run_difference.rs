@@ -6,8 +6,7 @@ use raft_sim_engine::timeline::compare::{Aspect, Difference, Unit, differences};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::text::Text;
 
-use super::comparison::{Comparison, Pairing};
-use super::with_raft::is_reported;
+use super::comparison::Comparison;
 use crate::text::common;
 
 /// The ratio from which a difference is a factor, and not a percentage.
@@ -71,9 +70,6 @@ pub fn of_servers(comparison: &Comparison) -> Option<Vec<Difference>> {
     }
 
     let mut found = differences(first, second);
-    if comparison.pairing == Pairing::Raft {
-        found.retain(is_reported);
-    }
 
     // Values that differ only in their fillers count as equal, except in a log.
     for Difference { aspect, values, .. } in &mut found {

@@ -35,6 +35,7 @@ pub(super) struct Chosen(pub RwSignal<Option<Pairing>>);
 pub fn open(page: Page) {
     match page.branches.get_untracked().checked_sub(1) {
         Some(latest) => show(page, Pairing::Branch(latest)),
+        None if page.scenario().programs.are_needed() => show(page, Pairing::Raft),
         None if page.scenario().protocol == Protocol::MultiPaxos => vary(page, Knob::PROTOCOL),
         None => vary(page, Knob::REPLICATION),
     }

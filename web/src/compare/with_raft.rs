@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use raft_core::{Note, Time};
-use raft_sim_engine::timeline::compare::{Aspect, Difference, Pair};
+use raft_sim_engine::timeline::compare::{Difference, Pair};
 use raft_sim_engine::world::event_log::{Trace, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::programs::answers::Answers;
@@ -35,11 +35,6 @@ pub fn for_raft(scenario: &Arc<Scenario>, end: Time) -> Scenario {
         raft.settings.push(Set { change: Change::NoOp(false), on: Scope::All });
     }
     raft
-}
-
-/// Returns false for the commit index, which a program does not report.
-pub fn is_reported(difference: &Difference) -> bool {
-    difference.aspect != Aspect::Commit
 }
 
 /// The search for the first difference between the servers that lasts, or is still there at the end.
@@ -75,10 +70,8 @@ impl ServerSearch {
     }
 
     /// Drops the differences that have ended. If none is left, starts over with the current ones.
-    fn add_sample(&mut self, at: Time, mut current: Vec<Difference>) {
+    fn add_sample(&mut self, at: Time, current: Vec<Difference>) {
         self.last_sample = at;
-        current.retain(is_reported);
-
         self.found.retain(|old| current.iter().any(|new| (new.of, new.aspect) == (old.of, old.aspect)));
         if self.found.is_empty() {
             self.same_until = at;

@@ -1,6 +1,7 @@
 //! The components that several features share and that need the state of the page. Those that do not are in `dom`.
 
 pub(crate) mod board;
+pub(crate) mod built_in_only;
 pub(crate) mod diagram_preview;
 pub(crate) mod done_sign;
 pub(crate) mod link_notice;

@@ -9,12 +9,11 @@ use crate::state::keymap::Command;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The link, where the page can show the answer and the run can have one.
+/// The link, where the page can show the answer.
 #[component]
 pub fn SlowWritesLink() -> impl IntoView {
     let page = use_page();
-    let has_answer =
-        move || page.embed_options.allows(Command::Why) && !page.watch(|playback| playback.world().has_programs());
+    let has_answer = move || page.embed_options.allows(Command::Why);
 
     view! {
         <When holds=has_answer>

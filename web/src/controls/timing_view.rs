@@ -3,10 +3,12 @@
 
 use leptos::prelude::*;
 use raft_sim_engine::timeline::election_sampling::{self, Election, Elections};
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_scenario::{Protocol, Scenario};
 
 use super::text as texts;
 use super::timing::{self, BARS, Bar, Scale, Timing, Warning};
+use crate::components::built_in_only::{ToolRefusal, has_programs};
 use crate::components::reference_view::with_references;
 use crate::dom::charts::Histogram;
 use crate::dom::flow::{Anew, When};
@@ -36,6 +38,7 @@ pub fn ElectionTiming() -> impl IntoView {
     let timing = page.setting(|settings| Timing::of(settings.all()));
     let can_split_votes = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::Raft));
     let open = RwSignal::new(false);
+    let has_programs = has_programs(page);
 
     let warning_list = move || {
         let mut warnings = timing.with(Timing::warnings);
@@ -49,7 +52,9 @@ pub fn ElectionTiming() -> impl IntoView {
             <Expander name="Measure 1,000 elections" open />
         </div>
         <When holds=move || open.get()>
-            <MeasuredElections timing />
+            <When holds=move || !has_programs.get() fallback=|| view! { <ToolRefusal /> }>
+                <MeasuredElections timing />
+            </When>
         </When>
     }
 }
@@ -88,6 +93,7 @@ fn start_runs(setup: Scenario, scale: Scale, results: RwSignal<Option<Results>>)
     /// The number of events between two checks of the time. They take less than a millisecond.
     const EVENTS_PER_CHECK: usize = 100;
 
+    let Ok(setup) = BuiltIn::of(setup) else { return RUNS.end() };
     let mut runs = Elections::new(setup);
     RUNS.start(move || {
         let is_over = scheduler::work(|| runs.go(EVENTS_PER_CHECK), |is_over| !is_over);

@@ -3,6 +3,7 @@
 use raft_core::{Index, RoleName};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_engine::world::outside::Reportable;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
@@ -44,7 +45,11 @@ fn servers_in_state(cluster: &ClusterState, state: &'static str, matches: fn(&Se
 
 fn commit_progress(world: &World) -> Text {
     match world.servers().iter().map(|server| server.log().last_index()).max().unwrap_or_default() {
+        _ if world.omits(Reportable::Log) => text!("The program has reported no log."),
         Index(0) => "The logs are empty.".into(),
+        last if world.has_programs() => {
+            text!("Applied up to entry {index} of {last}.", index = world.committed(), last)
+        }
         last => text!("Committed up to entry {index} of {last}.", index = world.committed(), last),
     }
 }

@@ -8,6 +8,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, text};
 
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_explain::narration::why::found as describe_result;
 use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 
@@ -43,7 +44,7 @@ pub(super) enum SearchStage {
 static SEARCH: Job = Job::idle();
 
 /// Returns the function that continues a search: for steps that lead to a condition, or for an action that prevents it.
-fn search(claim: Counterfactual, world: &World) -> Box<dyn FnMut() -> Found> {
+fn search(claim: Counterfactual, world: BuiltIn<&World>) -> Box<dyn FnMut() -> Found> {
     match claim {
         Counterfactual::Holds(predicate) => {
             let mut search = Search::new(Goal::Holds(predicate.into()), world);
@@ -104,7 +105,10 @@ fn SearchStatus(#[prop(into)] words: Text) -> impl IntoView {
 pub(super) fn start_search(page: Page, stage: RwSignal<SearchStage>, claim: Counterfactual, event: u64) {
     page.pause();
     let world = page.read(|playback| playback.timeline().run_at(event).world().clone());
-    let mut advance = search(claim.clone(), &world);
+    let mut advance = match BuiltIn::of(&world) {
+        Ok(world) => search(claim.clone(), world),
+        Err(refusal) => return stage.set(SearchStage::Failed(refusal.text())),
+    };
     stage.set(SearchStage::Searching);
 
     let version = page.read(|playback| playback.version());

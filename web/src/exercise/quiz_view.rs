@@ -80,9 +80,11 @@ pub fn QuizCard() -> impl IntoView {
             </When>
             {(!page.embed_options.readonly).then(|| view! { <CounterfactualOffer asked /> })}
             // The buttons with the answers come before this one.
-            <button class=move || resume.get().class on:click=move |_| page.change(Playback::skip)>
-                {move || t(resume.get().label)}
-            </button>
+            <When holds=move || !page.watch(Playback::has_program_ended)>
+                <button class=move || resume.get().class on:click=move |_| page.change(Playback::skip)>
+                    {move || t(resume.get().label)}
+                </button>
+            </When>
         </div>
     }
 }

@@ -12,6 +12,7 @@ use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
 use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::EditedRule;
@@ -61,8 +62,8 @@ pub fn current_search(page: Page) -> RwSignal<Search> {
     state(page).search
 }
 
-/// Starts a search with the rules of the open run. `budget` lists the faults per run.
-pub fn find_violation(page: Page, from: StartFrom, budget: String, milliseconds: u64) {
+/// Starts a search with the rules of the open run, which ends at its present moment. `budget` lists the faults per run.
+pub fn find_violation(page: Page, run: &BuiltIn<Scenario>, from: StartFrom, budget: String, milliseconds: u64) {
     let continues_run = from == StartFrom::PresentMoment;
     state(page).continued.replace(continues_run.then(|| page.scenario()));
 
@@ -72,10 +73,9 @@ pub fn find_violation(page: Page, from: StartFrom, budget: String, milliseconds:
         return current_search(page).set(Search { stage, ..Search::default() });
     }
 
-    let scenario = page.read(|playback| playback.run().scenario_until_now());
     let start_time = continues_run.then_some(page.now().0 as f64);
     let parameters = [
-        ("text", scenario::format(&scenario.as_played()).into()),
+        ("text", scenario::format(&run.as_played()).into()),
         ("at", start_time.into()),
         ("budget", budget.into()),
         ("seed", 0.into()),

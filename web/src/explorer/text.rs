@@ -21,6 +21,10 @@ pub const FAULTS: &str = "Faults per run";
 pub const TIME_LIMIT: &str = "Time limit";
 /// The button that starts the search.
 pub const BEGIN: &str = "Search for a violation";
+/// The search with the program of the Code tab.
+pub const BY_TESTS: &str = "The tests in the Code tab search your program, with fixed and random faults.";
+/// The search with the program of `raftlab play`.
+pub const BY_RAFTLAB: &str = "To search your program with fixed and random faults, run `raftlab test`.";
 /// The button that shows the form of the search.
 pub const OPTIONS: &str = "Options";
 /// The button that cancels the search.

@@ -2,18 +2,22 @@
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::script::{self, RANDOM_RUNS, StartFrom};
 use super::text as texts;
 use super::{BUDGET, Finding, Stage, Target, budget_error};
+use crate::components::built_in_only::{ToolRefusal, has_programs};
 use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
-use crate::dom::widgets::{Expander, NotLoaded};
+use crate::dom::widgets::{Expander, NotLoaded, Prose};
+use crate::program;
 use crate::state::app_state::{Model, Page, use_page};
+use crate::state::playback::Playback;
 use crate::state::side_panel::EVENT_LIST;
 use crate::state::tasks::Task;
 use crate::text::language::t;
@@ -22,11 +26,58 @@ use crate::text::language::t;
 const TIME_LIMITS: [u64; 3] = [10, DEFAULT_TIME_LIMIT, 600];
 const DEFAULT_TIME_LIMIT: u64 = 60;
 
-/// The button that starts a search, with its result and its folded options. `beside` follows the button.
+/// The search for a violation, or what takes its place for other servers. `beside` builds a button for the same row.
 #[component]
-pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
+pub fn ViolationSearch(beside: fn() -> AnyView) -> impl IntoView {
     let page = use_page();
     script::reset_when_run_changes(page);
+    let has_programs = has_programs(page);
+
+    view! {
+        <section class="violation-search" aria-label=t(texts::FIND)>
+            <When holds=move || !has_programs.get() fallback=|| view! { <ProgramTests /> }>
+                <SearchForm beside=beside() />
+            </When>
+        </section>
+    }
+}
+
+/// The way to the tests of the user's program, which search with random faults. A recording has none.
+#[component]
+fn ProgramTests() -> impl IntoView {
+    let page = use_page();
+    let is_live = Memo::new(move |_| page.watch(Playback::has_live_program));
+
+    let content = move || {
+        if !is_live.get() {
+            view! { <ToolRefusal /> }.into_any()
+        } else if program::script::key().is_some() {
+            view! {
+                <p class="tool-refusal">
+                    <Prose words=texts::BY_RAFTLAB />
+                </p>
+            }
+            .into_any()
+        } else {
+            view! {
+                <div class="row">
+                    <button class="primary" on:click=move |_| program::script::show_tests(page)>
+                        {t(texts::BEGIN)}
+                    </button>
+                </div>
+                <p>{t(texts::BY_TESTS)}</p>
+            }
+            .into_any()
+        }
+    };
+
+    view! { <Anew view=content /> }
+}
+
+/// The button that starts a search, with its result and its folded options. `beside` follows the button.
+#[component]
+fn SearchForm(beside: AnyView) -> impl IntoView {
+    let page = use_page();
 
     let starts_anywhere = RwSignal::new(true);
     let budget = RwSignal::new(String::from(BUDGET));
@@ -53,42 +104,42 @@ pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
         }
 
         let from = if starts_anywhere.get_untracked() { StartFrom::AnyCluster } else { StartFrom::PresentMoment };
-        script::find_violation(page, from, budget, seconds.get_untracked() * 1_000);
+        if let Ok(run) = BuiltIn::of(page.read(|playback| playback.run().scenario_until_now())) {
+            script::find_violation(page, &run, from, budget, seconds.get_untracked() * 1_000);
+        }
     };
 
     view! {
-        <section class="violation-search" aria-label=t(texts::FIND)>
-            <div class="row">
-                <SearchButton target=Target::Violation words=texts::BEGIN start />
-                {beside}
-                <Expander name=texts::OPTIONS open=shows_options class="small quiet" />
-            </div>
-            <div class="hunt-form" hidden=move || !shows_options.get()>
-                <p>{t(texts::ABOUT)}</p>
-                <Labelled name=texts::FROM>
-                    <select on:change=move |event| starts_anywhere.set(event_target_value(&event) == "anywhere")>
-                        <Choice value="anywhere" name=texts::ANYWHERE is_chosen=true />
-                        <Choice value="here" name=texts::HERE is_chosen=false />
-                    </select>
-                </Labelled>
-                <Labelled name=texts::FAULTS>
-                    <textarea
-                        rows="2"
-                        id="hunt-faults"
-                        spellcheck="false"
-                        aria-invalid=move || error.with(Option::is_some).to_string()
-                        prop:value=move || budget.get()
-                        on:input=move |event| budget.set(event_target_value(&event))
-                        on:keydown=on_enter(start)
-                    />
-                </Labelled>
-                <Anew view=move || error.get().map(warning) />
-                <Labelled name=texts::TIME_LIMIT>
-                    <select on:change=on_number(move |limit| seconds.set(limit))>{time_choices.collect_view()}</select>
-                </Labelled>
-            </div>
-            <SearchOutcome target=Target::Violation />
-        </section>
+        <div class="row">
+            <SearchButton target=Target::Violation words=texts::BEGIN start />
+            {beside}
+            <Expander name=texts::OPTIONS open=shows_options class="small quiet" />
+        </div>
+        <div class="hunt-form" hidden=move || !shows_options.get()>
+            <p>{t(texts::ABOUT)}</p>
+            <Labelled name=texts::FROM>
+                <select on:change=move |event| starts_anywhere.set(event_target_value(&event) == "anywhere")>
+                    <Choice value="anywhere" name=texts::ANYWHERE is_chosen=true />
+                    <Choice value="here" name=texts::HERE is_chosen=false />
+                </select>
+            </Labelled>
+            <Labelled name=texts::FAULTS>
+                <textarea
+                    rows="2"
+                    id="hunt-faults"
+                    spellcheck="false"
+                    aria-invalid=move || error.with(Option::is_some).to_string()
+                    prop:value=move || budget.get()
+                    on:input=move |event| budget.set(event_target_value(&event))
+                    on:keydown=on_enter(start)
+                />
+            </Labelled>
+            <Anew view=move || error.get().map(warning) />
+            <Labelled name=texts::TIME_LIMIT>
+                <select on:change=on_number(move |limit| seconds.set(limit))>{time_choices.collect_view()}</select>
+            </Labelled>
+        </div>
+        <SearchOutcome target=Target::Violation />
     }
 }
 

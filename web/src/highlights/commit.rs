@@ -4,11 +4,12 @@
 use raft_core::{Index, Membership, Position, Rules, ServerId, Term, compact};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::{World, kv_store};
+use raft_sim_explain::inspect::has_stored_in_term;
 use raft_sim_explain::message::value_of;
 use raft_sim_picture::moment::members;
 use raft_sim_scenario::Protocol;
 
-use super::quorum::{Half, halves, holders, same_command};
+use super::quorum::{Half, halves, holders, keeps_guarantees, same_command};
 
 /// The durability of one entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -23,6 +24,10 @@ pub struct Safety {
     pub standing: Standing,
     /// The servers that know that it is committed.
     pub known_to: Vec<ServerId>,
+    /// True if the run has [`keeps_guarantees`].
+    pub is_guaranteed: bool,
+    /// False for programs, which can know of a commit without showing it.
+    pub is_knowledge_known: bool,
 }
 
 /// The state of an entry under the commit rule (§5.3, §5.4.2), the least safe first.
@@ -74,7 +79,15 @@ fn safety_of(world: &World, members: &Membership, at: Position) -> Safety {
         None => "⬢".into(),
     };
 
-    Safety { at, caption, halves: halves(members, &holders), standing, known_to }
+    Safety {
+        at,
+        caption,
+        halves: halves(members, &holders),
+        standing,
+        known_to,
+        is_guaranteed: keeps_guarantees(world),
+        is_knowledge_known: !world.has_programs(),
+    }
 }
 
 /// In Multi-Paxos, a command is chosen once a majority stores it with the same term, whichever term that is.
@@ -88,8 +101,8 @@ fn standing_in_raft(world: &World, members: &Membership, at: Position, holders: 
     // be that term, so try them all. A duplicate that `dedup` misses only repeats a test.
     let mut last_terms: Vec<Term> = world.servers().iter().map(|server| server.log().last().term).collect();
     last_terms.dedup();
-    let meets_commit_rule =
-        last_terms.iter().any(|term| is_majority(members, &|id| has_stored_in_term(world, id, at, *term)));
+    let has_stored = |id, term| world.server(id).is_some_and(|server| has_stored_in_term(server, at, term));
+    let meets_commit_rule = last_terms.iter().any(|term| is_majority(members, &|id| has_stored(id, *term)));
 
     if meets_commit_rule || members.all().iter().all(|id| holders.contains(id)) {
         Standing::Safe
@@ -98,14 +111,6 @@ fn standing_in_raft(world: &World, members: &Membership, at: Position, holders: 
     } else {
         Standing::Few
     }
-}
-
-/// Returns true if a server's disk has an entry, and ends with one of `term` that it stored during that term. This is
-/// certain only while the server is still in that term.
-fn has_stored_in_term(world: &World, id: ServerId, at: Position, term: Term) -> bool {
-    let Some(server) = world.server(id) else { return false };
-    let log = &server.disk().log;
-    log.holds(at) && server.term() == term && log.last().index >= at.index && log.last().term == term
 }
 
 fn is_majority(members: &Membership, counts: &dyn Fn(ServerId) -> bool) -> bool {

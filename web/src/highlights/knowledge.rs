@@ -24,6 +24,8 @@ pub struct Known<'w> {
     pub knowledge: Knowledge,
     /// Its knowledge about each other server.
     pub beliefs: Vec<Belief>,
+    /// False for programs, whose messages have a format of their own.
+    pub reads_messages: bool,
     observer: &'w Server,
 }
 
@@ -32,7 +34,13 @@ impl Known<'_> {
     pub fn of<'w>(world: &'w World, id: ServerId, records: &[Record]) -> Option<Known<'w>> {
         let observer = world.server(id)?;
         let ids: Vec<ServerId> = world.ids().collect();
-        let knowledge = Knowledge::of(id, world.now(), &ids, records);
+        let mut knowledge = Knowledge::of(id, world.now(), &ids, records);
+        let reads_messages = !world.has_programs();
+        if !reads_messages {
+            for heard in &mut knowledge.others {
+                heard.said = None;
+            }
+        }
 
         // A leader tracks its followers. Any other server has only their last messages.
         let followers = observer.view().map(|view| view.followers).unwrap_or_default();
@@ -42,7 +50,7 @@ impl Known<'_> {
         };
         let beliefs = knowledge.others.iter().map(belief).collect();
 
-        Some(Known { knowledge, beliefs, observer })
+        Some(Known { knowledge, beliefs, reads_messages, observer })
     }
 
     /// Returns true if it can know that a server has an entry.
@@ -51,6 +59,9 @@ impl Known<'_> {
             return true;
         }
         let Some(belief) = self.beliefs.iter().find(|belief| belief.heard.server == server) else { return false };
+        if !self.reads_messages {
+            return belief.heard.until.is_some();
+        }
 
         let is_in_last_message = belief.heard.said.is_some_and(|said| reveals_entry(said, at));
         is_in_last_message || (at.index <= belief.matched && self.observer.log().holds(at))

@@ -4,6 +4,7 @@
 use raft_core::{Index, Membership, Position, RoleName, Rules, ServerId, Term, compact};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::outside::Reportable;
 use raft_sim_picture::moment::members;
 use raft_sim_scenario::Protocol;
 
@@ -53,6 +54,8 @@ pub struct Quorum {
     pub halves: Vec<Half>,
     /// True if they are a majority of each configuration.
     pub decides: bool,
+    /// True if the run has [`keeps_guarantees`].
+    pub is_guaranteed: bool,
     /// The votes of the newest term with a leader or candidate.
     pub ballot: Option<Ballot>,
     /// An entry, and the servers that store it.
@@ -67,13 +70,21 @@ impl Quorum {
         let decides = halves.iter().all(|half| half.have >= half.need);
         let entry = entry.or_else(|| last_entry_of_leader(world)).map(|at| (at, copies(world, at)));
 
-        Quorum { protocol: world.protocol(), chosen: chosen.to_vec(), halves, decides, ballot: ballot(world), entry }
+        let ballot = if world.omits(Reportable::Vote) { None } else { ballot(world) };
+        let is_guaranteed = keeps_guarantees(world);
+        Quorum { protocol: world.protocol(), chosen: chosen.to_vec(), halves, decides, is_guaranteed, ballot, entry }
     }
 
     /// Returns the servers that are selected and in `others`.
     pub fn common(&self, others: &[ServerId]) -> Vec<ServerId> {
         others.iter().filter(|id| self.chosen.contains(id)).copied().collect()
     }
+}
+
+/// Returns true if a highlight may predict what the paper guarantees: no rule is changed, and nothing has failed.
+pub fn keeps_guarantees(world: &World) -> bool {
+    let has_failed = !world.checker().violations().is_empty() || world.problem().is_some();
+    world.bugs().is_empty() && world.edited_rules().is_empty() && !has_failed
 }
 
 /// Counts these servers in each set of voters.

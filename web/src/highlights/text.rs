@@ -23,6 +23,8 @@ pub const GREY: &str =
     "The server cannot know the grey parts now. Choose another server in the picture to see its view.";
 /// The message if there is no entry yet.
 pub const NO_ENTRY: &str = "No log has an entry yet.";
+/// The message for a program without a log in its reports.
+pub const NO_LOG: &str = "The program has reported no log.";
 
 /// Returns the name of a highlight.
 pub fn name(highlight: &Highlight) -> &'static str {
@@ -62,7 +64,7 @@ fn overlap_with_voters(quorum: &Quorum, ballot: &Ballot) -> Text {
     }
 
     let voters = list(&overlap);
-    if quorum.decides {
+    if quorum.decides && quorum.is_guaranteed {
         text!(
             "▲ {voters} voted for {whom} in term {term}: they cannot elect another leader of that term (§5.2).",
             voters,
@@ -80,6 +82,7 @@ fn overlap_with_holders(quorum: &Quorum, at: Position, holders: &[ServerId]) -> 
     let rest = match (overlap.is_empty(), quorum.decides) {
         (true, true) => "none of them stores it: they could elect a leader without it".into(),
         (true, false) => "none of them stores it".into(),
+        (false, true) if !quorum.is_guaranteed => text!("{those} of them", those),
         (false, true) if quorum.protocol == Protocol::MultiPaxos => {
             text!("{those} of them: their votes carry it to the next leader", those)
         }
@@ -127,6 +130,9 @@ pub fn safety(safety: &Safety) -> Text {
         Standing::OldTerm => {
             "✕ not committed yet: a majority stores it, but it is of an earlier term, and no entry of the current term follows it there (§5.4.2)"
         }
+        Standing::Safe if !safety.is_guaranteed => "enough copies for the paper's rule",
+        Standing::Committed if !safety.is_guaranteed => "committed",
+        Standing::Safe if !safety.is_knowledge_known => "✓ safe",
         Standing::Safe => "✓ safe, but no server knows it yet",
         Standing::Committed => "✓ safe",
     };
@@ -137,13 +143,16 @@ pub fn safety(safety: &Safety) -> Text {
     if safety.known_to.is_empty() {
         return line;
     }
+    if !safety.is_knowledge_known {
+        return text!("{line} · applied by {who}", line, who = list(&safety.known_to));
+    }
     text!("{line} · commit known to {who}", line, who = list(&safety.known_to))
 }
 
 /// Returns the durability in short form, for the head of a column: `3/5✓`.
 pub fn safety_short(safety: &Safety) -> String {
     let counts: Vec<String> = safety.halves.iter().map(|half| format!("{}/{}", half.have, half.of)).collect();
-    let is_safe = matches!(safety.standing, Standing::Safe | Standing::Committed);
+    let is_safe = safety.is_guaranteed && matches!(safety.standing, Standing::Safe | Standing::Committed);
     format!("{}{}", counts.join("+"), if is_safe { "✓" } else { "" })
 }
 
@@ -151,7 +160,19 @@ pub fn safety_short(safety: &Safety) -> String {
 pub fn knowledge(known: &Known<'_>, now: Time, is_leader: bool) -> Vec<Text> {
     let server = known.knowledge.server;
     let title = Text::sentences([text!("The view of {server}.", server), GREY.into()]);
-    core::iter::once(title).chain(known.beliefs.iter().map(|belief| believed(belief, now, is_leader))).collect()
+    let line = |belief| if known.reads_messages { believed(belief, now, is_leader) } else { news(belief, now) };
+    core::iter::once(title).chain(known.beliefs.iter().map(line)).collect()
+}
+
+/// Returns how recent a program's knowledge of a server can be.
+fn news(belief: &Belief, now: Time) -> Text {
+    let server = belief.heard.server;
+    match belief.heard.until {
+        Some(until) => {
+            text!("{server}: messages can have told its state of {time} ago.", server, time = since(until, now))
+        }
+        None => text!("{server}: no message from it.", server),
+    }
 }
 
 fn believed(belief: &Belief, now: Time, is_leader: bool) -> Text {

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::{RoleName, ServerId};
+use raft_sim_engine::world::outside::Reportable;
 use raft_sim_scenario::text::Text;
 
 use super::marks::safety_in;
@@ -123,6 +124,7 @@ fn lines(page: Page, highlight: &Highlight) -> Vec<Text> {
                 let known = Known::of(world, *id, playback.records());
                 known.map(|known| texts::knowledge(&known, playback.now(), is_leader)).unwrap_or_default()
             }
+            Highlight::Commit if world.omits(Reportable::Log) => vec![texts::NO_LOG.into()],
             Highlight::Commit => {
                 let mut entries = safety_in(world, page.columns.get_untracked());
                 if let Some(at) = emphasized_entry {

@@ -131,6 +131,7 @@ fn round_numbers() -> impl Iterator<Item = u64> {
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_engine::world::built_in::BuiltIn;
     use raft_sim_scenario::parse;
 
     use super::*;
@@ -158,7 +159,11 @@ mod tests {
     #[test]
     fn runs_with_load_have_their_write_latency_first() {
         let first_metric = |text| {
-            let plan = Plan::new(parse(text).expect("a scenario"), Time::ZERO, Some(Time::seconds(1)));
+            let plan = Plan::new(
+                BuiltIn::of(parse(text).expect("a scenario").scenario).expect("no program"),
+                Time::ZERO,
+                Some(Time::seconds(1)),
+            );
             let mut runs = Samples::new(plan, 0..3);
             while !runs.go(usize::MAX) {}
             let Metric { title, values, .. } = metrics(&runs).remove(0);
@@ -179,7 +184,8 @@ mod tests {
     fn a_comparison_is_outdated_after_a_change_and_not_with_another_seed() {
         let parsed = |text| parse(text).expect("a scenario");
         let until = Time::millis(1);
-        let plan = Plan::new(parsed("raft 1\nservers 3"), Time::ZERO, Some(until));
+        let plan =
+            Plan::new(BuiltIn::of(parsed("raft 1\nservers 3").scenario).expect("no program"), Time::ZERO, Some(until));
         let comparison = Comparison::new(plan, until, 1);
         assert!(!comparison.is_outdated(&parsed("raft 1\nservers 3\nseed 9").scenario));
         assert!(comparison.is_outdated(&parsed("raft 1\nservers 3\nat 0ms crash S1").scenario));

@@ -8,12 +8,13 @@ use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{self, Plan, Sample, Samples};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
-use raft_sim_scenario as scenario;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::seeds::{BARS, Comparison, Metric, bars};
 use super::text as texts;
+use crate::components::built_in_only::{ToolRefusal, has_programs};
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::{GridTable, Histogram};
 use crate::dom::copy_and_save::save_file;
@@ -57,10 +58,8 @@ fn metric_count(page: Page) -> usize {
 /// Starts this many runs, which end at the visible moment.
 fn start_runs(page: Page, count: u64) {
     let until = page.now();
-    let text = scenario::format(&page.scenario_for_seeds());
-    // The scenario is formatted and parsed again, so that each reported problem has a line number.
-    let Ok(parsed) = scenario::parse(&text) else { return };
-    let plan = Plan::new(parsed, Time::ZERO, Some(until));
+    let Ok(scenario) = BuiltIn::of(page.scenario_for_seeds()) else { return };
+    let plan = Plan::new(scenario, Time::ZERO, Some(until));
 
     comparison(page).set(Some(Comparison::new(plan.clone(), until, count)));
     let mut runs = Samples::new(plan, 0..count);
@@ -102,20 +101,30 @@ fn open_run(page: Page, seed: u64) {
 /// The part of the panel for many seeds.
 #[component]
 pub fn SeedsSection() -> impl IntoView {
-    let comparison = comparison(use_page());
+    let has_programs = has_programs(use_page());
     view! {
         <section class="seeds" aria-label=t(texts::SEEDS)>
             <h3>{t(texts::SEEDS)}</h3>
-            <p>{t(texts::ABOUT)}</p>
-            <SeedControls />
-            <SeedProgress />
-            <When holds=move || comparison.with_some(|runs| !runs.samples.is_empty())>
-                <SeedResults />
-            </When>
-            <When holds=move || comparison.with_some(|runs| !runs.samples.is_empty() && !runs.is_running)>
-                <SeedRemarks />
+            <When holds=move || !has_programs.get() fallback=|| view! { <ToolRefusal /> }>
+                <SeedRuns />
             </When>
         </section>
+    }
+}
+
+#[component]
+fn SeedRuns() -> impl IntoView {
+    let comparison = comparison(use_page());
+    view! {
+        <p>{t(texts::ABOUT)}</p>
+        <SeedControls />
+        <SeedProgress />
+        <When holds=move || comparison.with_some(|runs| !runs.samples.is_empty())>
+            <SeedResults />
+        </When>
+        <When holds=move || comparison.with_some(|runs| !runs.samples.is_empty() && !runs.is_running)>
+            <SeedRemarks />
+        </When>
     }
 }
 

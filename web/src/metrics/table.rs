@@ -6,6 +6,7 @@
 use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, MessageReport, Report, Shape, WriteFigures, Writes};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::outside::Reportable;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -35,10 +36,12 @@ impl Section {
     /// Returns its rows. A metric of something that the run has never had is left out.
     pub fn rows(self, world: &World, report: &Report) -> Vec<Row> {
         match self {
+            Section::Elections if world.omits(Reportable::Role) => Vec::new(),
             Section::Elections => election_rows(report),
             Section::Load => world.metrics().writes().map(|writes| load_rows(report, writes)).unwrap_or_default(),
-            Section::Writes => write_rows(report),
+            Section::Writes => write_rows(report, world),
             Section::Network => network_rows(report),
+            Section::Lag if world.omits(Reportable::Log) => Vec::new(),
             Section::Lag => lag_rows(report, world),
         }
     }
@@ -83,10 +86,15 @@ fn percent_without_leader(report: &Report, column: &ColumnReport) -> u64 {
     (overlaps.sum::<u64>() * 100).div_ceil(end.saturating_sub(start).max(1))
 }
 
-fn write_rows(report: &Report) -> Vec<Row> {
-    let mut rows = vec![rate(report, text!("Committed entries"), |column| column.committed.into(), grouped)];
+fn write_rows(report: &Report, world: &World) -> Vec<Row> {
+    // A program shows a commit only by applying a command.
+    let (name, about) = if world.has_programs() {
+        (text!("Applied entries"), text!("From the leader's append of a command until it applies it."))
+    } else {
+        (text!("Committed entries"), text!("From the leader's append of an entry to its commit, including no-ops."))
+    };
 
-    let about = text!("From the leader's append of an entry to its commit, including no-ops.");
+    let mut rows = vec![rate(report, name, |column| column.committed.into(), grouped)];
     rows.extend(distribution(text!("Commit latency"), about, &report.commits));
     let about = text!("From a client's request to its answer, including retries.");
     rows.extend(distribution(text!("Client latency"), about, &report.answers));
@@ -178,14 +186,22 @@ fn lag_rows(report: &Report, world: &World) -> Vec<Row> {
         }
 
         let name = Text::verbatim(&server.id);
-        rows.push(Row {
-            figures: now_and_peak(grouped(server.lag.into()), grouped(server.most_lag.into())),
-            about: text!(
+        let entries = grouped(server.entries);
+        // A program chooses the interval of its heartbeats itself.
+        let about = if world.has_programs() {
+            text!("{server} has stored {entries} entries.", server = &name, entries)
+        } else {
+            text!(
                 "The picture’s “behind” also counts uncommitted entries. {server} has stored {entries} entries, and missed {missed} heartbeats.",
                 server = &name,
-                entries = grouped(server.entries),
+                entries,
                 missed = grouped(server.missed_heartbeats)
-            ),
+            )
+        };
+
+        rows.push(Row {
+            figures: now_and_peak(grouped(server.lag.into()), grouped(server.most_lag.into())),
+            about,
             chart: over_time(report, &|column| column.lag.get(index).map_or(0, |lag| (*lag).into()), grouped),
             name,
         });

@@ -7,6 +7,8 @@ pub mod view;
 pub mod script;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod stored;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod failed_run;
 pub mod text;
 
 use raft_sim_scenario::text::Text;
@@ -110,8 +112,7 @@ mod tests {
     #[test]
     fn the_program_gets_each_run_that_it_can_play() {
         let built_in = |why: &'static str| Playing::BuiltIn(why.into());
-        let has_bug =
-            text::cannot_play(Text::verbatim("`bug double-vote` changes only the simulated servers: remove this line"));
+        let has_bug = text::cannot_play("it changes a rule of the built-in Raft".into());
         let cases = [
             ("servers 3", Servers::Program, false, Playing::Starting),
             ("servers 3", Servers::BuiltIn, false, built_in(text::NOT_STARTED)),
@@ -146,9 +147,13 @@ mod tests {
     }
 
     #[test]
-    fn the_reason_against_given_logs_quotes_no_line() {
-        let reason = for_program(&crate::state::first_run::with_value()).expect_err("the servers have x=1");
-        assert!(reason.contains("given logs") && !reason.contains('`'), "{reason}");
+    fn the_reason_against_a_line_that_the_page_writes_does_not_quote_it() {
+        let written =
+            ["bug double-vote", "rule majority = 1", "protocol multi-paxos", "servers 3\nat 1s add S4"].map(read);
+        for scenario in written.into_iter().chain([crate::state::first_run::with_value()]) {
+            let reason = for_program(&scenario).expect_err("only the built-in servers can play it");
+            assert!(!reason.contains('`') && !reason.contains("line"), "{reason}");
+        }
     }
 
     #[test]

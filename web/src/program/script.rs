@@ -24,6 +24,7 @@ use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js, lazy_script, scheduler, text_file};
 use crate::state::app_state::Page;
 use crate::state::tasks::Task;
+use crate::state::workspace::PROGRAM;
 use crate::text::language::t;
 
 /// The script with the editor and the worker.
@@ -274,6 +275,15 @@ pub(super) fn stop_tests(page: Page) {
     }
     state(page).is_testing.set(false);
     forget(page);
+}
+
+/// Opens the panel, and tests the program there.
+pub fn show_tests(page: Page) {
+    page.show_panel(PROGRAM);
+    browser::focus_soon("tab-program");
+    if !state(page).is_testing.get_untracked() {
+        start_tests(page);
+    }
 }
 
 pub(super) fn start_tests(page: Page) {

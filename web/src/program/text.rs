@@ -97,7 +97,7 @@ pub const FIRST_RUN: &str = "Your Raft";
 
 /// Returns the reason why a scenario needs the Raft of the page.
 pub fn cannot_play(why: Text) -> Text {
-    text!("A program cannot play this scenario: {why}", why)
+    text!("A program cannot play this run: {why}.", why)
 }
 
 /// Returns the reason why a new cluster has replaced the open run.

@@ -60,16 +60,16 @@ pub const fn panel(view: fn() -> AnyView) -> Panel {
 pub fn RulesPanel(
     /// Builds the search for a violation, with another button beside its own. The whiteboard has no search.
     #[prop(optional)]
-    search: Option<fn(AnyView) -> AnyView>,
+    search: Option<fn(fn() -> AnyView) -> AnyView>,
 ) -> impl IntoView {
     let page = use_page();
     let off = Memo::new(move |_| page.cluster.with(|cluster| cluster.bugs.clone()));
     let is_paxos = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos));
     let status = Memo::new(move |_| page.cluster.with(status_of));
 
-    let all_on_button = view! { <AllRulesOnButton /> }.into_any();
+    let all_on_button = || view! { <AllRulesOnButton /> }.into_any();
     let tools = match search {
-        None => all_on_button,
+        None => all_on_button(),
         Some(search) => view! {
             {search(all_on_button)}
             <p hidden=move || !page.cluster.with(risks_only_progress)>{t(texts::ONLY_PROGRESS)}</p>

@@ -150,6 +150,8 @@ fn ask_why(page: Page, stall: Stall) {
     let question = match stall {
         Stall::NoLeader => Question::NoLeader,
         Stall::NoCommit { first, .. } => Question::NotCommitted(first),
+        Stall::NoApply { server, leader, index } if server == leader => Question::NotCommitted(index),
+        Stall::NoApply { server, index, .. } => Question::NotKnown(server, index),
         Stall::LeftBehind { server, leader } => Question::NotKnown(server, commit(leader).unwrap_or_default()),
     };
     page.dispatch(Task::AnswerWhy(question));

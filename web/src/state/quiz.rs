@@ -36,7 +36,9 @@ pub enum Halt {
 /// of Raft.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ProgramHalt {
-    /// The program has made a mistake, or has missed an expectation.
+    /// The program has made the mistake that the world has.
+    Mistake,
+    /// The program has missed an expectation, or a step was impossible.
     Failed(Box<Failure>),
     /// The recording has no answer to this input, and no program runs that could give one.
     Unanswered(Question),

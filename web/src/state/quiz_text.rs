@@ -2,7 +2,6 @@
 
 use raft_core::{Index, Position, ServerId, Term, Time};
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_engine::world::event_log::Failure;
 use raft_sim_scenario::programs::answers::Question;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, format_predicate, text};
@@ -39,16 +38,16 @@ pub const UNSCRIPTED: &str =
 /// Returns the reason why a run with a program waits. `problem` is the one that the run has found.
 pub fn program_halt(halt: &ProgramHalt, problem: Option<&Problem>) -> Text {
     match halt {
-        ProgramHalt::Failed(failure) => mistake(failure, problem),
+        ProgramHalt::Mistake => problem.map(mistake).unwrap_or_default(),
+        ProgramHalt::Failed(failure) => failure.text.clone(),
         ProgramHalt::Unanswered(question) => no_answer(question),
     }
 }
 
 /// Returns the mistake of a program, and what Raft does instead.
-fn mistake(failure: &Failure, problem: Option<&Problem>) -> Text {
-    let mistake = problem.map_or_else(|| failure.text.clone(), Text::verbatim);
-    let mut sentences = vec![mistake];
-    if let Some(what) = problem.and_then(expected) {
+fn mistake(problem: &Problem) -> Text {
+    let mut sentences = vec![Text::verbatim(problem)];
+    if let Some(what) = expected(problem) {
         sentences.push(text!("Raft does this instead: {what}", what));
     }
     Text::sentences(sentences)

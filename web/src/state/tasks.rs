@@ -58,7 +58,7 @@ pub enum Task {
     RunProgram,
     /// Plays the same run again, because the program in the editor has changed.
     ProgramChanged,
-    /// Opens the recording of a program's run a little before its end.
+    /// Opens the recording of a failed test.
     ShowRecording(String),
     /// Compares the run of a program with the Raft of this project.
     CompareWithRaft,

@@ -20,11 +20,10 @@ use raft_sim_traces::{MOST_BYTES, Reading, Report, Sighting, TraceError};
 
 use super::{Walk, quote, text as texts};
 use crate::dom::{browser, scheduler, text_file};
+use crate::program::failed_run;
 use crate::state::app_state::Page;
 use crate::state::open_run::{OpenRun, Servers};
 
-/// The part of a failed run that plays when its recording opens.
-const LEAD_IN: Time = Time::millis(50);
 /// The longest time of one slice of reading, in microseconds. It fits into a frame.
 const SLICE_MICROS: u64 = 10_000;
 /// The number of lines between two looks at the clock.
@@ -146,9 +145,8 @@ impl TraceDesk {
         if let [(_, text)] = &*files
             && let Some(played) = recording::read(text)
         {
-            // The run of a tested program opens like any other run, a little before its problem.
-            let at = played.end.since(LEAD_IN);
-            return self.open_run(recording::shown(played), at);
+            let page = self.page;
+            return page.leave_dialog(move || failed_run::open(page, played, Servers::Recording));
         }
 
         match Reading::of_files(files.clone(), None) {

@@ -157,12 +157,17 @@ pub fn questions(world: &World) -> Vec<Question> {
     questions.extend(running_servers.map(|server| Question::NotKnown(server.id, commit)));
     questions.extend(servers.iter().map(|server| Question::NotLeader(server.id)));
 
-    questions.retain(|question| premise_holds(*question, world));
+    questions.retain(|question| premise_holds(*question, world) && is_premise_known(*question, world));
     questions
 }
 
 fn premise_holds(question: Question, world: &World) -> bool {
     !Goal::of(question, world).is_reached(world)
+}
+
+/// Returns false if a question assumes something that a program does not report.
+fn is_premise_known(question: Question, world: &World) -> bool {
+    !world.has_programs() || !Answer::to(question, world, &[]).is_unreported()
 }
 
 fn is_up(world: &World, id: ServerId) -> bool {

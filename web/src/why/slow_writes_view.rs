@@ -12,6 +12,7 @@ use raft_sim_scenario::{Action, Change, Scope, Settings, text};
 
 use super::inquiry::ask_about_speed;
 use super::text as texts;
+use crate::components::built_in_only::ToolRefusal;
 use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler::{self, Job};
 use crate::state::app_state::{Page, use_page};
@@ -48,7 +49,7 @@ pub fn SlowWrites() -> impl IntoView {
     let mut analysis = match page.read(|playback| Analysis::of(playback.timeline())) {
         Ok(analysis) => analysis,
         Err(Obstacle::NoLoad) => return view! { <NoLoad /> }.into_any(),
-        Err(Obstacle::Programs) => return ().into_any(),
+        Err(Obstacle::Programs) => return view! { <ToolRefusal /> }.into_any(),
     };
 
     let results = Results::default();

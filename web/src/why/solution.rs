@@ -4,16 +4,18 @@
 //! each step first checks that the [`Solution`] is still in the state in which it was left.
 
 use leptos::prelude::*;
+use raft_sim_engine::world::built_in::{BuiltIn, OfProgram};
 use raft_sim_explain::narration;
-use raft_sim_explain::why::{Found, Goal, Search, Step};
-use raft_sim_scenario::Action;
+use raft_sim_explain::why::{Found, Goal, ProgramSearch, Search, Step};
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Scenario};
 
 use super::Reply;
 use super::inquiry::{self, SEARCH, Solution, Why, asked, found_steps};
 use super::text as texts;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::Page;
+use crate::state::comparison::{SideRun, SideRuns};
 use crate::state::playback::Playback;
 use crate::text::common;
 
@@ -24,13 +26,38 @@ const STEP_INTERVAL_MILLIS: u64 = 450;
 pub fn start_search(page: Page) {
     inquiry::go_back(page);
     let Some(reply) = inquiry::reply(page) else { return };
-    let mut search = page.world(|world| Search::new(Goal::of(reply.question, world), world));
+    let goal = page.world(|world| Goal::of(reply.question, world));
+    let search = page.world(|world| Ok(Search::new(goal.clone(), BuiltIn::of(world)?)));
 
     set_solution(page, Solution::Searching);
     page.announcement.set(common::SEARCHING.into());
     browser::focus_soon("why-stop");
 
-    SEARCH.start(move || search_slice(page, &reply, &mut search));
+    match search {
+        Ok(mut search) => SEARCH.start(move || search_slice(page, &reply, &mut search)),
+        Err(OfProgram) if page.read(Playback::has_live_program) => {
+            ask_program(page, reply, page.read(|playback| ProgramSearch::new(goal, playback.run())));
+        }
+        Err(refusal) => show_failure(page, refusal.text()),
+    }
+}
+
+/// Lets the user's program play the next attempt of a search.
+fn ask_program(page: Page, reply: Reply, mut search: ProgramSearch) {
+    let (scenario, until) = search.attempt();
+    let then = Box::new(move |answered: Scenario| {
+        if is_wanted(page, &reply) && !show_result(page, search.judge(answered.programs)) {
+            ask_program(page, reply, search);
+        }
+    });
+
+    page.state::<SideRuns>().0.borrow_mut().push(SideRun { scenario, until, then });
+    scheduler::wake();
+}
+
+fn is_wanted(page: Page, reply: &Reply) -> bool {
+    let is_searching = |why: &Why| why.solution == Solution::Searching && why.reply == *reply;
+    asked(page).with_untracked(|why| why.as_ref().is_some_and(is_searching))
 }
 
 pub fn cancel_search(page: Page) {
@@ -41,22 +68,27 @@ pub fn cancel_search(page: Page) {
 
 /// Continues the search, and returns true at its end.
 fn search_slice(page: Page, reply: &Reply, search: &mut Search) -> bool {
-    let is_wanted = |why: &Why| why.solution == Solution::Searching && why.reply == *reply;
-    if !asked(page).with_untracked(|why| why.as_ref().is_some_and(is_wanted)) {
+    if !is_wanted(page, reply) {
         return true;
     }
 
-    let found = scheduler::work(|| search.advance(1).clone(), |found| *found == Found::NotYet);
+    show_result(page, scheduler::work(|| search.advance(1).clone(), |found| *found == Found::NotYet))
+}
+
+/// Returns false if there is no result yet.
+fn show_result(page: Page, found: Found) -> bool {
     let summary = narration::why::found(&found);
     match found {
         Found::NotYet => return false,
         Found::Way(steps) if !steps.is_empty() => offer_steps(page, summary, steps),
-        _ => {
-            page.announcement.set(summary.clone());
-            set_solution(page, Solution::NotFound(summary));
-        }
+        _ => show_failure(page, summary),
     }
     true
+}
+
+fn show_failure(page: Page, reason: Text) {
+    page.announcement.set(reason.clone());
+    set_solution(page, Solution::NotFound(reason));
 }
 
 fn offer_steps(page: Page, summary: Text, steps: Vec<Step>) {

@@ -127,8 +127,7 @@ impl Menu {
             // The question about speed comes first if nothing keeps it from being measured.
             match page.world(Obstacle::of) {
                 None => items.insert(0, MenuItem::AboutSpeed),
-                Some(Obstacle::NoLoad) => items.push(MenuItem::AboutSpeed),
-                Some(Obstacle::Programs) => {}
+                Some(_) => items.push(MenuItem::AboutSpeed),
             }
         }
         Some(Menu { items, chosen, chosen_premise_holds })

@@ -5,6 +5,7 @@
 
 use raft_core::Time;
 use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_explain::narration::title;
 use raft_sim_explore::{Budget, Explorer, Minimiser, PHASE, Start};
 use raft_sim_scenario::rule::EditedRule;
@@ -96,7 +97,10 @@ impl Job {
 
         let (start, begins) = match origin {
             Origin::Anywhere => (Start::Anywhere(scenario.bugs), Time::ZERO),
-            Origin::Moment(at) => (Start::moment(scenario, *at, MAX_EVENTS_BEFORE)?, *at),
+            Origin::Moment(at) => {
+                let scenario = BuiltIn::of(scenario).map_err(|why| why.to_string())?;
+                (Start::moment(scenario, *at, MAX_EVENTS_BEFORE)?, *at)
+            }
         };
         start.must_be_whole()?;
 

@@ -18,6 +18,7 @@ use raft_library::variant::ignore_story_expectations;
 use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, decode};
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::units::length;
@@ -52,7 +53,8 @@ impl Run {
 
         let links = Links::new(&loaded.story, self.url.map(convert::base_url).transpose()?);
         let until = loaded.time(self.until);
-        let plan = Plan::new(loaded.parsed(), self.from.unwrap_or_default(), until);
+        let plan = Plan::new(BuiltIn::of(loaded.scenario())?, self.from.unwrap_or_default(), until)
+            .with_lines(loaded.lines.clone());
         let threads = threads(self.jobs).min(run_count as usize);
         let run_all = |plan: &Plan| Vec::from_iter(run_in_parallel(plan, seeds.clone(), threads).into_values());
         if self.protocols {

@@ -9,6 +9,8 @@
 #[cfg(test)]
 mod both_ways;
 #[cfg(test)]
+mod explanations;
+#[cfg(test)]
 mod second_paxos;
 #[cfg(test)]
 mod bugs;
@@ -53,7 +55,7 @@ use raft_sim_suite::watch::with_implied_check;
 use raft_sim_suite::{Feature, refused};
 
 use crate::arguments::{count, seeds, threads};
-use crate::input::load;
+use crate::input::load_for_program;
 use crate::lab::LabParts;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{self, Output, note};
@@ -241,7 +243,7 @@ impl TestSuite {
 
     /// Runs one scenario of a file.
     fn replay(&self, file: &str, out: &mut Output) -> Result<Report, Box<dyn std::error::Error>> {
-        let mut parsed = load(file)?.parsed();
+        let mut parsed = load_for_program(file)?;
         parsed.scenario = with_implied_check(parsed.scenario);
         if let Some(refusal) = refused(&parsed.scenario) {
             let line = match refusal.place {

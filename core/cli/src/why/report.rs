@@ -6,6 +6,7 @@ use std::iter;
 
 use raft_core::Position;
 use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_explain::export::millis;
 use raft_sim_explain::inspect::{self, Explanation, Subject};
 use raft_sim_explain::narration::answer::{AnswerLine, lines};
@@ -227,7 +228,7 @@ impl<'a> Report<'a> {
     }
 
     fn search(&self) -> Option<Found> {
-        Some(Search::new(self.goal.clone()?, self.timeline.world()).finish())
+        Some(Search::new(self.goal.clone()?, BuiltIn::of(self.timeline.world()).ok()?).finish())
     }
 }
 

@@ -6,6 +6,7 @@ use std::process::ExitCode;
 use raft_core::Time;
 use raft_library::bottleneck::{Analysis, Figures, Latency, Obstacle, QUESTION, Report, Suggestion};
 use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::world::built_in::OfProgram;
 use raft_sim_explain::export::millis;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
@@ -23,7 +24,7 @@ pub(super) fn answer(timeline: &Timeline, as_json: bool, out: &mut Output) -> Ou
         Obstacle::NoLoad => {
             format!("the run has no load at {}: add a line such as \"set load 1000/s\", or use --at", millis(now))
         }
-        Obstacle::Programs => "this question needs the built-in servers, and the run has a program".to_owned(),
+        Obstacle::Programs => OfProgram.to_string(),
     })?;
     note_missing_settings(timeline.scenario());
 

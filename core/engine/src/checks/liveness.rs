@@ -19,6 +19,7 @@ use raft_sim_scenario::{Network, Replication};
 
 use crate::world::World;
 use crate::world::node_host::Server;
+use crate::world::outside::Reportable;
 use crate::world::progress::Progress;
 
 /// The length of a stall, in multiples of the longest election timeout. Random split votes alone rarely last so long:
@@ -44,6 +45,15 @@ pub enum Stall {
         /// The leader's first uncommitted entry.
         first: Index,
     },
+    /// A program does not apply a command that it should. It reports no commit index, so the reason is unknown.
+    NoApply {
+        /// The server.
+        server: ServerId,
+        /// The leader, which can be the same server.
+        leader: ServerId,
+        /// The index of the command.
+        index: Index,
+    },
     /// A server makes no progress, although its leader has committed more entries.
     LeftBehind {
         /// The server.
@@ -59,7 +69,8 @@ impl Stall {
         match self {
             Stall::NoLeader => "no-leader",
             Stall::NoCommit { .. } => "no-commit",
-            Stall::LeftBehind { .. } => "left-behind",
+            Stall::NoApply { server, leader, .. } if server == leader => "no-commit",
+            Stall::NoApply { .. } | Stall::LeftBehind { .. } => "left-behind",
         }
     }
 }
@@ -86,6 +97,8 @@ impl World {
         // The common case without a stall returns early.
         let is_healthy = match leaderless {
             Some(since) => is_recent(*since),
+            // The checker knows no entry of a program.
+            None if self.has_programs() => is_recent(*stalled),
             None => is_recent(*stalled) || self.servers.iter().all(|server| server.commit() == last_stored),
         };
         if is_healthy || is_recent(*disturbed) {
@@ -98,6 +111,9 @@ impl World {
         // A world that has called `measure_no_more` tracks no progress, and its `learned` is empty.
         let is_tracked = !self.progress.learned.is_empty();
         if !is_tracked || self.settings.all().network == Network::Manual || self.network.is_held_up() {
+            return None;
+        }
+        if self.omits(Reportable::Role) || self.is_stopped() {
             return None;
         }
         self.no_leader().or_else(|| self.no_progress())
@@ -137,10 +153,14 @@ impl World {
         }
 
         let limit = self.stall_limit();
-        if view.last.index > view.commit
-            && let Some(since) = self.stall_start(self.progress.stalled, limit)
+        if let Some(since) = self.stall_start(self.progress.stalled, limit)
+            && let Some(first) = leader.first_awaited()
         {
-            let what = Stall::NoCommit { leader: leader.id, first: view.commit.next() };
+            let what = if self.has_programs() {
+                Stall::NoApply { server: leader.id, leader: leader.id, index: first }
+            } else {
+                Stall::NoCommit { leader: leader.id, first }
+            };
             return Some(Warning { what, since, connected });
         }
 
@@ -150,7 +170,11 @@ impl World {
             let Some(since) = self.stall_start(*last_progress, follower_limit) else { continue };
             let is_follower = server.id != leader.id && view.members.contains(server.id);
             if is_follower && server.commit() < view.commit && self.can_talk(leader.id, server.id) {
-                let what = Stall::LeftBehind { server: server.id, leader: leader.id };
+                let what = if self.has_programs() {
+                    Stall::NoApply { server: server.id, leader: leader.id, index: view.commit }
+                } else {
+                    Stall::LeftBehind { server: server.id, leader: leader.id }
+                };
                 return Some(Warning { what, since, connected });
             }
         }

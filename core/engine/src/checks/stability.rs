@@ -40,11 +40,11 @@ pub enum Unstable {
 
 impl World {
     /// Returns the reason why no leader stays in office, if the current settings are the cause. Returns `None` while
-    /// messages are moved manually.
+    /// messages are moved manually, and for programs, to which the timeouts and the heartbeat are only suggestions.
     pub fn unstable(&self) -> Option<Unstable> {
         let voters = self.cluster().all_voters();
         let (first, others) = voters.split_first()?;
-        if others.is_empty() || self.settings.network() == Network::Manual {
+        if others.is_empty() || self.settings.network() == Network::Manual || self.has_programs() {
             return None;
         }
 

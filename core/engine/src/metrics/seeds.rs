@@ -18,7 +18,7 @@ use core::ops::Range;
 
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Lines, ParseError, Parsed, Protocol, Scenario};
+use raft_sim_scenario::{Action, Lines, ParseError, Protocol, Scenario, format, parse};
 #[cfg(feature = "serde")]
 use serde::Serialize;
 
@@ -32,6 +32,7 @@ use crate::checks::linearizability::{Check, MOST_WORK, Verdict};
 use crate::checks::safety::SafetyProperty;
 use crate::timeline::LONGEST;
 use crate::world::World;
+use crate::world::built_in::BuiltIn;
 use crate::world::client::Verdict as Answer;
 use crate::world::event_log::Trace;
 use crate::world::run::{Failure, Run};
@@ -152,10 +153,18 @@ impl ProblemKind {
 }
 
 impl Plan {
-    /// Creates a plan. Its runs end at `until`, or else with their last step. The metrics count from `from` on.
-    pub fn new(Parsed { scenario, lines }: Parsed, from: Time, until: Option<Time>) -> Plan {
+    /// Creates a plan. Its runs end at `until`, or else with their last step. The metrics count from `from` on, and a
+    /// problem names its line in the formatted scenario.
+    pub fn new(scenario: BuiltIn<Scenario>, from: Time, until: Option<Time>) -> Plan {
+        let lines = parse(&format(&scenario)).map(|parsed| parsed.lines).unwrap_or_default();
         let until = until.map(|until| until.min(LONGEST));
-        Plan { scenario, lines, from: from.min(LONGEST), until, max_events: MOST_EVENTS }
+        Plan { scenario: scenario.into_inner(), lines, from: from.min(LONGEST), until, max_events: MOST_EVENTS }
+    }
+
+    /// Lets a problem name its line in the scenario's file.
+    #[must_use]
+    pub fn with_lines(self, lines: Lines) -> Plan {
+        Plan { lines, ..self }
     }
 
     /// Returns the plan for a comparison of the protocols, or the first statement that this protocol does not have.

@@ -10,6 +10,7 @@ use super::{AppendedEntry, Column, LeaderContact, Metrics, ServerColumn};
 use crate::world::World;
 use crate::world::network::{Hold, Place};
 use crate::world::node_host::{Condition, Host, Server};
+use crate::world::outside::Reportable;
 use crate::world::progress::Progress;
 use crate::world::server_summary::ServerSummary;
 
@@ -95,6 +96,7 @@ impl World {
     /// Returns the state at a time before the next event.
     pub(crate) fn gauges(&self, at: Time) -> Column {
         let committed = self.committed();
+        let omits_logs = self.omits(Reportable::Log);
         let of_server = |server: &Server| {
             let (writes, inbox) = match &server.host {
                 Host::Up(process) => (process.disk.unsynced.len(), 0),
@@ -102,7 +104,8 @@ impl World {
                 Host::Down(_) => (0, 0),
             };
             // A log can be long enough and still lack entries, because it ends with those of an old leader.
-            let lag = (committed.0 - self.checker.last_committed_in(server.log(), committed).0) as u32;
+            let stored = if omits_logs { committed } else { self.checker.last_committed_in(server.log(), committed) };
+            let lag = (committed.0 - stored.0) as u32;
             ServerColumn { lag, writes: writes as u32, inbox: inbox as u32, ..ServerColumn::default() }
         };
 
@@ -186,7 +189,10 @@ impl World {
             && after.commit > before.commit
             && let Some(server) = self.servers.iter().find(|server| server.id == id)
         {
-            self.metrics.record_commit(self.now, id, after.commit, |index| server.log().term(index));
+            // A program shows the commit of the one entry that it applies, and never that of an empty entry before it.
+            let is_shown = |index| self.outside.is_none() || index == after.commit;
+            let term_at = |index| if is_shown(index) { server.log().term(index) } else { None };
+            self.metrics.record_commit(self.now, id, after.commit, term_at);
         }
 
         if before.leads().is_some()

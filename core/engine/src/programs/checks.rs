@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use raft_core::{Index, RoleName, ServerId, Term};
 use raft_sim_scenario::programs::contract::{Report, Terms};
 
-pub use self::problem::{Problem, Unchecked, cause_sentence};
+pub use self::problem::{PossibleCause, Problem, Unchecked, cause_sentence};
 
 /// The history of a run, as far as the checks need it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

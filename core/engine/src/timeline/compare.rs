@@ -21,6 +21,7 @@ use crate::world::client::Verdict;
 use crate::world::event_log::{Record, Trace, What};
 use crate::world::kv_store::{ClientId, caption};
 use crate::world::node_host::{Condition, Server};
+use crate::world::outside::Reportable;
 use crate::world::run::Run;
 
 /// Two runs that advance together.
@@ -194,7 +195,7 @@ pub fn differences(first: &World, second: &World) -> Vec<Difference> {
     found.compare(None, Aspect::Promises, worlds.map(violated_properties));
 
     for id in server_ids(worlds) {
-        found.compare_servers(id, worlds.map(|world| world.server(id)));
+        found.compare_servers(id, worlds);
     }
 
     let clients = first.clients().len().max(second.clients().len()) as u32;
@@ -214,7 +215,9 @@ impl Differences {
         }
     }
 
-    fn compare_servers(&mut self, id: ServerId, servers: [Option<&Server>; 2]) {
+    /// Leaves out what a program does not report.
+    fn compare_servers(&mut self, id: ServerId, worlds: [&World; 2]) {
+        let servers = worlds.map(|world| world.server(id));
         let of = Some(Owner::Server(id));
         let [Some(a), Some(b)] = servers else {
             self.compare(of, Aspect::Presence, servers.map(|server| presence(server.is_some())));
@@ -222,13 +225,22 @@ impl Differences {
         };
 
         let servers = [a, b];
-        self.compare(of, Aspect::Role, servers.map(describe_role));
-        self.compare(of, Aspect::Term, servers.map(|server| server.term().to_string()));
-        self.compare(of, Aspect::Vote, servers.map(|server| name_or_dash(server.voted_for())));
-        if let Some(from) = first_difference(a.log(), b.log()) {
+        let is_known = |part| !worlds.iter().any(|world| world.omits(part));
+        if is_known(Reportable::Role) {
+            self.compare(of, Aspect::Role, servers.map(describe_role));
+            self.compare(of, Aspect::Term, servers.map(|server| server.term().to_string()));
+        }
+        if is_known(Reportable::Vote) {
+            self.compare(of, Aspect::Vote, servers.map(|server| name_or_dash(server.voted_for())));
+        }
+        if is_known(Reportable::Log)
+            && let Some(from) = first_difference(a.log(), b.log())
+        {
             self.compare(of, Aspect::Log, servers.map(|server| describe_entries(server.log(), from)));
         }
-        self.compare(of, Aspect::Commit, servers.map(|server| server.commit().to_string()));
+        if !worlds.iter().any(|world| world.has_programs()) {
+            self.compare(of, Aspect::Commit, servers.map(|server| server.commit().to_string()));
+        }
         self.compare(of, Aspect::Store, servers.map(|server| server.store().map_or(String::new(), describe_store)));
     }
 }

@@ -9,6 +9,7 @@ use alloc::{format, string::String, vec};
 use raft_core::Time;
 use raft_sim_scenario::{Action, Change, Network, Predicate, Protocol, Scenario, Set, Step, Trigger, Who};
 
+use crate::world::built_in::BuiltIn;
 use crate::world::event_log::Trace;
 use crate::world::run::Run;
 
@@ -43,8 +44,8 @@ pub struct Elections {
 
 impl Elections {
     /// Creates the sample without any run.
-    pub fn new(setup: Scenario) -> Elections {
-        Elections { setup, current: None, found: Vec::new(), silent: Trace::silent() }
+    pub fn new(setup: BuiltIn<Scenario>) -> Elections {
+        Elections { setup: setup.into_inner(), current: None, found: Vec::new(), silent: Trace::silent() }
     }
 
     /// Returns the results so far, by seed.
@@ -181,7 +182,7 @@ mod tests {
 
     fn all(text: &str) -> Elections {
         let scenario = parse(text).expect("a scenario").scenario;
-        let mut elections = Elections::new(setup(&scenario, scenario.steps.len()));
+        let mut elections = Elections::new(BuiltIn::of(setup(&scenario, scenario.steps.len())).expect("no program"));
         while !elections.go(1_000) {}
         elections
     }
@@ -204,7 +205,7 @@ mod tests {
     fn an_opened_run_has_the_counted_result() {
         let scenario = parse("raft 1\nservers 3\nset loss 10%\n").expect("a scenario").scenario;
         let setup = setup(&scenario, 0);
-        let mut elections = Elections::new(setup.clone());
+        let mut elections = Elections::new(BuiltIn::of(setup.clone()).expect("no program"));
         while elections.found().len() < 20 {
             elections.go(64);
         }
@@ -221,7 +222,7 @@ mod tests {
     fn the_result_does_not_depend_on_the_slices() {
         let scenario = parse("raft 1\nset election-timeout 100ms..120ms\n").expect("a scenario").scenario;
         let found = |slice| {
-            let mut elections = Elections::new(setup(&scenario, 0));
+            let mut elections = Elections::new(BuiltIn::of(setup(&scenario, 0)).expect("no program"));
             while elections.found().len() < 50 {
                 elections.go(slice);
             }

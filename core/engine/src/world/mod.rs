@@ -55,6 +55,7 @@ mod newcomers;
 pub(crate) mod participant;
 mod paxos;
 pub mod outside;
+pub mod built_in;
 pub(crate) mod voter_changes;
 pub mod actions;
 mod by_hand;

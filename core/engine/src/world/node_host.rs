@@ -7,7 +7,8 @@ use alloc::vec::Vec;
 
 use raft_core::compact::SortedMap;
 use raft_core::{
-    Durable, Index, Log, ReadId, RoleName, ServerId, Term, Time, Timer, Token, View, Write, clone_by_field,
+    Durable, Entry, Index, Log, Payload, ReadId, RoleName, ServerId, Term, Time, Timer, Token, View, Write,
+    clone_by_field,
 };
 use raft_sim_scenario::clock::Pace;
 
@@ -314,9 +315,22 @@ impl Server {
         self.process().map_or(&self.disk().log, |process| process.node.log())
     }
 
-    /// Returns its commit index; 0 while it is down.
+    /// Returns its commit index; 0 while it is down. A program reports none, so this is its last applied index, which
+    /// can be lower.
     pub fn commit(&self) -> Index {
         self.process().map_or(Index(0), |process| process.node.brief().commit)
+    }
+
+    /// Returns the first entry for whose commit a leader visibly waits. A program shows a commit only by applying a
+    /// command, and need not commit one of an earlier term before the next command arrives (§5.4.2).
+    pub(crate) fn first_awaited(&self) -> Option<Index> {
+        let mut uncommitted = Index::all(self.commit().next()..=self.log().last_index());
+        if self.process()?.node.program().is_none() {
+            return uncommitted.next();
+        }
+
+        let is_own_command = |entry: &Entry| entry.term == self.term() && matches!(entry.payload, Payload::Command(_));
+        uncommitted.find(|index| self.log().entry(*index).is_some_and(is_own_command))
     }
 
     /// Returns its last applied index; 0 while it is down.

@@ -17,7 +17,7 @@ mod state_machine;
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 
-use raft_core::{Command, Image, Index, Payload, Position, ServerId, Time};
+use raft_core::{Command, Image, Index, Payload, Position, RoleName, ServerId, Time};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::answers::{Answers, Question};
 use raft_sim_scenario::programs::contract::{Feature, Reply, Report};
@@ -40,6 +40,17 @@ pub const MOST_INPUTS: usize = 200_000;
 
 /// The state machines by their snapshots: the last index, and the data for the program.
 type Snapshots = BTreeMap<(Index, Arc<str>), (Image, ApplyProgress)>;
+
+/// A part of a server's state that a program need not report. None reports its commit index or its `matchIndex`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Reportable {
+    /// Whether it follows, campaigns or leads.
+    Role,
+    /// Its vote in its term.
+    Vote,
+    /// The terms of its entries.
+    Log,
+}
 
 /// The part of a world that only programs need.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -66,6 +77,8 @@ pub(crate) struct Outside {
     inputs: usize,
     /// The ID of the last request to any program.
     requests: u64,
+    /// For each [`Reportable`], whether any answer has had it; `None` before the first answer.
+    reported: Option<[bool; 3]>,
     /// True once a program has reported that it has no vote.
     reports_null_votes: bool,
     checks: Checks,
@@ -159,6 +172,32 @@ impl World {
     /// Returns true if a program runs on a server and does not report its log.
     pub fn hides_log(&self, id: ServerId) -> bool {
         self.program(id).is_some_and(|program| program.report.log.is_none())
+    }
+
+    /// Returns true if the servers are programs that have answered, and have never reported this part of their state.
+    /// The world then has a default value for it, about which nothing may be said.
+    pub fn omits(&self, part: Reportable) -> bool {
+        self.outside.as_ref().and_then(|outside| outside.reported).is_some_and(|reported| !reported[part as usize])
+    }
+
+    /// Returns true if the votes of a server that campaigns in this role are known. No program reports a pre-vote.
+    pub fn shows_votes(&self, role: RoleName) -> bool {
+        !self.has_programs() || (role == RoleName::Candidate && !self.omits(Reportable::Vote))
+    }
+
+    /// Returns true if the programs cannot go on: one of them has made a mistake, or its answer is missing.
+    #[inline]
+    pub fn is_stopped(&self) -> bool {
+        self.outside.as_ref().is_some_and(|outside| outside.question.is_some() || outside.problem.is_some())
+    }
+
+    /// Returns a copy that takes the answers of its programs from another run of them.
+    pub fn with_answers(&self, answers: Answers) -> World {
+        let mut world = self.clone();
+        if let Some(outside) = &mut world.outside {
+            outside.answers = answers;
+        }
+        world
     }
 
     /// Returns the variables that the program of a server shows.

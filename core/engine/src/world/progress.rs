@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::Action;
 
+use super::node_host::Server;
 use super::server_summary::ServerSummary;
 use crate::world::World;
 
@@ -63,7 +64,9 @@ impl World {
 
         // A leader that only adds to its uncommitted entries makes no progress. A follower that stores missing entries
         // does, even with one entry per heartbeat.
-        let had_uncommitted = before.last > before.commit;
+        let awaited = || self.server(id).and_then(Server::first_awaited);
+        let had_uncommitted = before.last > before.commit
+            && (!self.has_programs() || awaited().is_some_and(|first| first <= before.last));
         let only_grows_backlog = leads && had_uncommitted && !leadership_changed && !commits;
         if !only_grows_backlog {
             self.progress.stalled = now;

@@ -145,8 +145,7 @@ impl Run {
 
     /// Returns the time of the next event, if there is one.
     pub fn next_due(&self) -> Option<Time> {
-        // Without the answer of a program, nothing else can happen.
-        if self.world.question().is_some() {
+        if self.world.is_stopped() {
             return None;
         }
         earliest(self.world.next_due(), self.script_due())
@@ -186,7 +185,7 @@ impl Run {
     /// Executes the next event, except for the actions of a step. Returns `None` if there is none.
     #[inline]
     fn begin_event(&mut self, trace: &mut Trace) -> Option<Begun> {
-        if self.world.question().is_some() {
+        if self.world.is_stopped() {
             return None;
         }
 

@@ -65,6 +65,7 @@ fn rank(answer: &Answer, fact: &Fact) -> Option<Rank> {
             Some(Rank::Subject)
         }
         (Question::Waits(..), Fact::Ended { .. }) => Some(Rank::Subject),
+        (question, fact) if fact.leaves_open(question) => Some(Rank::Subject),
         _ if !is_premise_true => None,
 
         (Question::NotLeader(id) | Question::NotKnown(id, _), Fact::Down(server) | Fact::Paused(server)) => {

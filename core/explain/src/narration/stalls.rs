@@ -30,6 +30,13 @@ pub fn warning(warning: &Warning, now: Time) -> Text {
             time,
             servers
         ),
+        Stall::NoApply { server, index, .. } => text!(
+            "{server} has not applied entry {index} for {time}, although {servers} are up and connected.",
+            server,
+            index,
+            time,
+            servers
+        ),
         Stall::LeftBehind { server, leader } => text!(
             "{server} has received no committed entry for {time}, although {server} and its leader {leader} are up and connected.",
             server,

@@ -165,6 +165,20 @@ pub fn fact(fact: &Fact) -> Said {
             "§6",
         ),
 
+        // Programs.
+        Fact::Applied { server, applied: Index(0) } => (text!("{server} has applied no entry.", server), ""),
+        Fact::Applied { server, applied } => {
+            (text!("{server} has applied entries up to {applied}.", server, applied), "")
+        }
+        Fact::CommitUnreported(index) => {
+            (text!("The reports of the program do not show whether entry {index} is committed.", index), "")
+        }
+        Fact::KnowledgeUnreported { server, index } => (
+            text!("The program does not report whether {server} knows of the commit of entry {index}.", server, index),
+            "",
+        ),
+        Fact::RolesUnreported => (text!("The program reports no roles, so the leader is unknown."), ""),
+
         // Clients.
         Fact::ClientIsPaused(client) => (text!("{client} is paused.", client), ""),
         Fact::WaitsForNothing(client) => (text!("{client} has no open request.", client), ""),
@@ -338,6 +352,9 @@ pub fn found(found: &Found) -> Text {
             1 => "One step achieves this:".into(),
             count => text!("{count} steps achieve this:", count),
         },
+        Found::NoRepair => {
+            "The search found no restart, link repair, write or timeout that achieves this with your program. It tries no single deliveries.".into()
+        }
         Found::None { .. } => {
             "The search found no deliveries, timeouts, restarts and link repairs that achieve this. It does not try all sequences.".into()
         }

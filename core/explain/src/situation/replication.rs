@@ -21,6 +21,7 @@ use super::Situation::{Calm, Elected, UnderWay};
 use super::cluster::configuration;
 use super::{Caption, Cluster, RECENT};
 use crate::facts::links::{Link, reaches};
+use crate::facts::reports::is_committed;
 use crate::facts::tally;
 use crate::narration::names;
 
@@ -64,7 +65,8 @@ impl Cluster<'_> {
         let log = leader.log();
         let term = leader.term();
         let awaits_first_commit = log.last().term == term && log.term(leader.commit()) != Some(term);
-        if awaits_first_commit {
+        // A program does not apply its empty entry, so its commit shows only in the logs.
+        if awaits_first_commit && (!self.world.has_programs() || is_committed(self.world, log.last()) == Some(false)) {
             return Elected.says(text!("{leader} is elected for term {term}.", leader = leader.id, term));
         }
 

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::{Action, Heal, Predicate, Who};
@@ -40,7 +41,8 @@ struct Attempt {
 
 impl Averting {
     /// Starts the search for an action after which the condition does not become true until a moment, inclusive.
-    pub fn new(world: &World, predicate: Predicate, until: Time) -> Averting {
+    pub fn new(world: BuiltIn<&World>, predicate: Predicate, until: Time) -> Averting {
+        let world = world.into_inner();
         let mut untried: Vec<Option<Step>> = actions(world).into_iter().map(|action| Some(Step::Do(action))).collect();
         untried.insert(0, None);
         untried.reverse();
@@ -147,7 +149,12 @@ mod tests {
             run.step(&mut Trace::silent());
         }
         let world = run.world().clone();
-        let found = Averting::new(&world, (*predicate).clone(), world.now() + Time::seconds(1)).finish();
+        let found = Averting::new(
+            BuiltIn::of(&world).expect("no program"),
+            (*predicate).clone(),
+            world.now() + Time::seconds(1),
+        )
+        .finish();
         (world, *predicate, found)
     }
 

@@ -24,10 +24,10 @@ use crate::facts::links::hears;
 use crate::figure_2::commit_after;
 
 /// The messages that carry entries to a follower.
-const TO_FOLLOWER: [MessageKind; 3] = [MessageKind::Append, MessageKind::Stream, MessageKind::Snapshot];
+pub(super) const TO_FOLLOWER: [MessageKind; 3] = [MessageKind::Append, MessageKind::Stream, MessageKind::Snapshot];
 
 /// The messages that acknowledge entries to a leader.
-const TO_LEADER: [MessageKind; 5] = [
+pub(super) const TO_LEADER: [MessageKind; 5] = [
     MessageKind::AppendReply,
     MessageKind::StreamAck,
     MessageKind::SnapshotReply,
@@ -38,6 +38,10 @@ const TO_LEADER: [MessageKind; 5] = [
 impl Past<'_> {
     /// Returns the reasons why the entry at an index is not committed, or the evidence that it is.
     pub(super) fn not_committed(&self, index: Index) -> Vec<Reason> {
+        if self.world.has_programs() {
+            return self.not_committed_by_programs(index);
+        }
+
         let servers = self.world.servers();
         let witness = servers.iter().max_by_key(|server| server.commit()).filter(|server| server.commit() >= index);
         if witness.is_some() || self.world.checker().committed() >= index {
@@ -206,7 +210,7 @@ impl Past<'_> {
     }
 
     /// Returns a reason if a leader does not count the copies of an entry that it has not committed (§5.4.2).
-    fn old_term(&self, leader: &Server, index: Index) -> Option<Reason> {
+    pub(super) fn old_term(&self, leader: &Server, index: Index) -> Option<Reason> {
         let at = leader.log().position(index)?;
         let current = leader.term();
         let counts = at.term >= current || self.world.in_force().rules.counts_for_commit(at.term, current);
@@ -270,7 +274,7 @@ impl Past<'_> {
         self.counts(self.world.latest_members(), Counted::Copies(index), holds)
     }
 
-    fn log_ends(&self, server: &Server, index: Index) -> Reason {
+    pub(super) fn log_ends(&self, server: &Server, index: Index) -> Reason {
         Fact::LogEnds { server: server.id, last: server.log().last(), index }.alone()
     }
 
@@ -329,6 +333,9 @@ impl Past<'_> {
     /// Returns the reasons why a server does not know that an entry is committed, or the evidence that it does.
     pub(super) fn not_known(&self, id: ServerId, index: Index) -> Vec<Reason> {
         let Some(server) = self.world.server(id) else { return Vec::new() };
+        if self.world.has_programs() {
+            return self.not_applied(server, index);
+        }
         if server.commit() >= index {
             return [self.knows(server, index)].into();
         }

@@ -9,6 +9,7 @@ use raft_sim_engine::world::event_log::{Record, Trip};
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_engine::world::network::Loss;
 
+use super::Question;
 use crate::narration::OwnRule;
 
 /// A fact with its cause.
@@ -114,6 +115,14 @@ pub enum Fact {
     CommitForgotten { index: Index },
     /// The commit index of a server.
     Commit { server: ServerId, commit: Index },
+    /// The last index that a program has applied.
+    Applied { server: ServerId, applied: Index },
+    /// The reports of the programs do not show whether the entry is committed.
+    CommitUnreported(Index),
+    /// A program does not show whether it knows of the entry's commit.
+    KnowledgeUnreported { server: ServerId, index: Index },
+    /// The programs do not report their roles.
+    RolesUnreported,
     /// The follower learns the commit index with the leader's next message.
     NextWord { leader: ServerId, server: ServerId, left: Time },
     /// The leader sends no messages to a server outside its configuration.
@@ -138,4 +147,16 @@ pub enum Fact {
     ReadUnconfirmed(ServerId),
     /// Another fact of the answer rests on this rule, which is not the paper's.
     OwnRule(OwnRule),
+}
+
+impl Fact {
+    /// Returns true if it says that a program does not report what a question assumes.
+    pub(crate) fn leaves_open(&self, question: Question) -> bool {
+        matches!(
+            (question, self),
+            (Question::NotCommitted(_), Fact::CommitUnreported(_))
+                | (Question::NotKnown(..), Fact::KnowledgeUnreported { .. })
+                | (Question::NoLeader | Question::NotLeader(_), Fact::RolesUnreported)
+        )
+    }
 }

@@ -12,6 +12,7 @@ use raft_sim_scenario::{Predicate, Protocol};
 
 use super::Question;
 use super::distance::is_behind;
+use crate::facts::reports;
 
 /// A condition to achieve.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -47,6 +48,7 @@ impl Goal {
         match self {
             Goal::Leads(id) => world.server(*id).is_some_and(Server::leads),
             Goal::SomeLeader => world.leader().is_some(),
+            Goal::Committed(at) if world.has_programs() => reports::is_committed(world, *at) == Some(true),
             Goal::Committed(at) => {
                 let committed = world.checker().committed_term(at.index);
                 is_known(world, *at) || committed.is_some_and(|term| at.term.0 == 0 || term == at.term)

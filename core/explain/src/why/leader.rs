@@ -14,6 +14,7 @@ use raft_paxos::Note::{AsksForRest, Promises};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::outside::Reportable;
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
@@ -25,6 +26,9 @@ impl Past<'_> {
     /// Returns the reasons why a server is not the leader, or how it won if it is.
     pub(super) fn not_leader(&self, id: ServerId) -> Vec<Reason> {
         let Some(server) = self.world.server(id) else { return Vec::new() };
+        if self.world.omits(Reportable::Role) {
+            return [Fact::RolesUnreported.alone()].into();
+        }
         if let Some(leads) = self.leads(server) {
             let victory = self.won(id);
             return if victory.is_empty() { [leads].into() } else { victory };
@@ -96,6 +100,9 @@ impl Past<'_> {
 
     /// Returns the reasons why there is no leader, or the leader if there is one.
     pub(super) fn no_leader(&self) -> Vec<Reason> {
+        if self.world.omits(Reportable::Role) {
+            return [Fact::RolesUnreported.alone()].into();
+        }
         if let Some(leader) = self.world.leading() {
             return self.leads(leader).into_iter().collect();
         }
@@ -186,6 +193,9 @@ impl Past<'_> {
         let (note, since) =
             self.last_decision(voter, |note| matches!(note, Note::GrantsVote { to, .. } if *to == candidate))?;
         let Note::GrantsVote { theirs, ours, .. } = note else { return None };
+        if self.world.omits(Reportable::Log) {
+            return Some(decision(voter, note, since));
+        }
         Some(Fact::Granted { voter, candidate, theirs, ours }.since(Some(since)))
     }
 
@@ -216,7 +226,9 @@ impl Past<'_> {
         let mut reasons: Vec<Reason> = [fact.since(since)].into();
 
         let what = if is_pre_vote { Counted::WouldVote } else { Counted::Votes };
-        reasons.extend(self.counts(view.members, what, |voter| view.votes.contains(&voter)));
+        if self.world.shows_votes(view.role) {
+            reasons.extend(self.counts(view.members, what, |voter| view.votes.contains(&voter)));
+        }
         if !view.votes.contains(&id) {
             reasons.extend(self.pending_disk_write(server));
         }

@@ -11,6 +11,8 @@ mod fact;
 mod goal;
 mod leader;
 mod past;
+mod program_search;
+mod programs;
 mod repairs;
 mod request;
 mod takes;
@@ -32,6 +34,7 @@ pub use self::fact::{Counted, Fact, Reason, Since};
 pub use self::goal::Goal;
 pub(crate) use self::goal::entry_at_index;
 use self::past::Past;
+pub use self::program_search::ProgramSearch;
 pub use self::takes::{Found, Search, Step};
 use crate::narration::OwnRule;
 
@@ -89,5 +92,10 @@ impl Answer {
             }
         }
         Answer { question, so, reasons }
+    }
+
+    /// Returns true if a program does not report whether the assumption of the question is correct.
+    pub fn is_unreported(&self) -> bool {
+        self.reasons.iter().any(|reason| reason.fact.leaves_open(self.question))
     }
 }

@@ -25,12 +25,15 @@ const MAX_EVENTS: usize = 20_000;
 pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
     // A cluster that runs by itself elects a particular server, or meets an arbitrary condition, only by luck.
     let is_progress = !matches!(goal, Goal::Leads(_) | Goal::Holds(_));
-    if !is_progress || world.settings().network() == Network::Manual || world.has_programs() {
+    if !is_progress || world.settings().network() == Network::Manual {
         return Vec::new();
     }
 
-    // In the order of trying: nothing, each action alone, and all actions together.
-    let actions = helpful_actions(world, goal);
+    combinations(helpful_actions(world, goal))
+}
+
+/// Returns the repairs that some actions give, from the last to try: all together, each alone, and nothing.
+pub(super) fn combinations(actions: Vec<Action>) -> Vec<Vec<Action>> {
     let mut repairs = Vec::from([actions.clone()]);
     repairs.extend(actions.into_iter().rev().map(|action| Vec::from([action])));
     repairs.push(Vec::new());
@@ -39,7 +42,7 @@ pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
 }
 
 /// Returns the actions that undo crashes, pauses and cuts, and a write if the goal can need a commit.
-fn helpful_actions(world: &World, goal: &Goal) -> Vec<Action> {
+pub(super) fn helpful_actions(world: &World, goal: &Goal) -> Vec<Action> {
     let mut actions = Vec::new();
     for server in world.servers() {
         match server.condition() {
@@ -88,8 +91,14 @@ pub(super) fn shortest_way(world: &World, goal: &Goal, mut repair: Vec<Action>) 
     Some(shortest)
 }
 
+/// Returns the time until which the cluster may run after a repair.
+pub(super) fn deadline(world: &World) -> Time {
+    let timeout = world.ids().map(|id| world.settings().election_timeout(id).end).max().unwrap_or_default();
+    world.now() + Time(timeout.0.saturating_mul(MAX_TIMEOUTS))
+}
+
 /// Applies a repair to a copy of the world and lets the cluster run. Returns the steps if it reaches the goal in time.
-fn simulate(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> {
+pub(super) fn simulate(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> {
     let mut world = start.clone();
     let mut trace = Trace::silent();
     let mut steps: Vec<Step> = repair.iter().cloned().map(Step::Do).collect();
@@ -99,8 +108,7 @@ fn simulate(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> 
         }
     }
 
-    let timeout = world.ids().map(|id| world.settings().election_timeout(id).end).max()?;
-    let deadline = start.now() + Time(timeout.0.saturating_mul(MAX_TIMEOUTS));
+    let deadline = deadline(start);
     while !goal.is_reached(&world) {
         let due = world.next_due().filter(|due| *due <= deadline)?;
         world.step_until(due, MAX_EVENTS, &mut trace);

@@ -151,6 +151,10 @@ impl Past<'_> {
 
     /// Returns the reasons why a server has not applied its entry for a client's current operation, if it has one.
     fn pending_write(&self, client: &Client, server: &Server) -> Option<Vec<Reason>> {
+        if self.world.has_programs() {
+            return self.pending_command(client, server);
+        }
+
         let process = server.process()?;
         let applied = process.applied;
         let unapplied = process.waiting.iter().filter(|(index, waiting)| {
@@ -179,7 +183,10 @@ impl Past<'_> {
             }
         } else {
             let delay = self.last_decision(id, delays_read);
-            reasons.push(Fact::ReadUnconfirmed(id).since(delay.as_ref().map(|(_, since)| *since)));
+            // A program does not say why it holds a read.
+            if !self.world.has_programs() {
+                reasons.push(Fact::ReadUnconfirmed(id).since(delay.as_ref().map(|(_, since)| *since)));
+            }
             reasons.extend(delay.map(|(note, since)| decision(id, note, since)));
             reasons.extend(self.unconfirmed(id));
         }

@@ -11,6 +11,7 @@ use core::hash::{Hash, Hasher};
 
 use raft_core::{ServerId, Time, Timer, compact};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::network::{Flight, Parcel};
 use raft_sim_engine::world::node_host::{Condition, Server};
@@ -50,6 +51,8 @@ pub enum Found {
     NotYet,
     /// The steps of the solution.
     Way(Vec<Step>),
+    /// No plain repair is a solution with the user's program.
+    NoRepair,
     /// The search found no solution. There can be one, because the search leaves out steps that rarely help.
     None {
         /// The number of steps up to which it searched.
@@ -98,8 +101,8 @@ struct OpenNode {
 
 impl Search {
     /// Starts a search at a world.
-    pub fn new(goal: Goal, world: &World) -> Search {
-        let mut root = world.clone();
+    pub fn new(goal: Goal, world: BuiltIn<&World>) -> Search {
+        let mut root = World::clone(&world);
         let mut trace = Trace::silent();
         settle(&mut root, &mut trace);
 
@@ -298,7 +301,7 @@ pub(super) fn take(world: &mut World, step: &Step, trace: &mut Trace) -> bool {
     is_accepted
 }
 
-fn settle(world: &mut World, trace: &mut Trace) {
+pub(super) fn settle(world: &mut World, trace: &mut Trace) {
     world.step_until(world.now(), MAX_EVENTS_AT_ONCE, trace);
 }
 

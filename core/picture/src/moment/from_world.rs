@@ -271,7 +271,7 @@ fn has_heard_of_removal(server: &Server) -> bool {
 
 /// Returns the votes of a server that campaigns.
 fn counted_votes(world: &World, server: &Server, role: RoleName) -> Option<Tally> {
-    if !matches!(role, RoleName::Candidate | RoleName::PreCandidate) {
+    if !matches!(role, RoleName::Candidate | RoleName::PreCandidate) || !world.shows_votes(role) {
         return None;
     }
     let view = electoral_view(world, server)?;

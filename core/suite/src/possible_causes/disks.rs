@@ -1,16 +1,16 @@
 //! A vote or a stored entry that counts before its write is on disk (Figure 2).
 
 use alloc::format;
-use alloc::string::String;
 
 use raft_core::ServerId;
+use raft_sim_engine::programs::checks::PossibleCause;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::programs::contract::{Effect, Input};
 
 use super::ProgramStep;
 
 /// Describes a reply that left before the write of its step was finished.
-pub(super) fn early_reply(steps: &[ProgramStep], world: &World) -> Option<String> {
+pub(super) fn early_reply(steps: &[ProgramStep], world: &World) -> Option<PossibleCause> {
     world.up().find_map(|server| {
         let (step, write) = unfinished_write(steps, world, server)?;
         let (from, _) = step.sender?;
@@ -26,12 +26,14 @@ pub(super) fn early_reply(steps: &[ProgramStep], world: &World) -> Option<String
         } else {
             return None;
         };
-        Some(format!("at {}, {server} answers {from} before its write is on disk. {rule} (Figure 2)", step.at))
+        let at = step.at;
+        let clause = format!("at {at}, {server} answers {from} before its write is on disk. {rule} (Figure 2)");
+        Some(PossibleCause { at, clause })
     })
 }
 
 /// Describes a command that its leader applied, although the leader is still writing it.
-pub(super) fn early_commit(steps: &[ProgramStep], world: &World) -> Option<String> {
+pub(super) fn early_commit(steps: &[ProgramStep], world: &World) -> Option<PossibleCause> {
     world.up().find_map(|server| {
         let (write_step, _) = unfinished_write(steps, world, server)?;
         let Input::Command { command: written, .. } = write_step.input else { return None };
@@ -39,10 +41,13 @@ pub(super) fn early_commit(steps: &[ProgramStep], world: &World) -> Option<Strin
         let later = steps.iter().filter(|step| step.server == server && step.at > write_step.at);
         let mut effects = later.flat_map(|step| step.effects.iter().map(|effect| (step.at, effect)));
         effects.find_map(|(at, effect)| match effect {
-            Effect::Apply { index, command } if command == written => Some(format!(
-                "at {at}, {server} applies index {index} before its own write of this command is on disk. A leader \
+            Effect::Apply { index, command } if command == written => Some(PossibleCause {
+                at,
+                clause: format!(
+                    "at {at}, {server} applies index {index} before its own write of this command is on disk. A leader \
                  counts its own copy only after the input \"written\" (thesis §10.2.1)"
-            )),
+                ),
+            }),
             _ => None,
         })
     })

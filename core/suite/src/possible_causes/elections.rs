@@ -1,10 +1,10 @@
 //! Elections that do not end (§5.2, §5.4.1).
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Position, RoleName, ServerId, Term, Time};
+use raft_sim_engine::programs::checks::PossibleCause;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::MessageKind;
 
@@ -14,23 +14,24 @@ use super::ProgramStep;
 const ROUNDS: usize = 4;
 
 /// Describes the first message of a leader after which a server is still a candidate of this leader's term.
-pub(super) fn ignored_leader(steps: &[ProgramStep], server: ServerId) -> Option<String> {
+pub(super) fn ignored_leader(steps: &[ProgramStep], server: ServerId) -> Option<PossibleCause> {
     let term = steps.iter().rfind(|step| step.server == server)?.after.term?;
     let is_candidate = |step: &&ProgramStep| {
         step.server == server && step.after.role == Some(RoleName::Candidate) && step.after.term == Some(term)
     };
     let step = steps.iter().filter(is_candidate).find(|step| step.appending_leader().is_some())?;
 
-    Some(format!(
+    let clause = format!(
         "at {}, {server} stays a candidate after {}, the leader of term {term}. A candidate becomes a follower when it \
          hears from the leader of its own term (§5.2)",
         step.at,
         step.input.in_words()
-    ))
+    );
+    Some(PossibleCause { at: step.at, clause })
 }
 
 /// Describes two servers whose last elections have the same terms, and the same times between them.
-pub(super) fn same_timeouts(steps: &[ProgramStep], world: &World) -> Option<String> {
+pub(super) fn same_timeouts(steps: &[ProgramStep], world: &World) -> Option<PossibleCause> {
     let steps = since_last_vote(steps);
     let newest_term = steps.iter().map(|step| step.after.term).max()?;
     let servers: Vec<_> = world
@@ -42,10 +43,12 @@ pub(super) fn same_timeouts(steps: &[ProgramStep], world: &World) -> Option<Stri
     servers.iter().find_map(|(one, ours)| {
         let (other, _) = servers.iter().find(|(other, theirs)| other != one && theirs == ours)?;
         let (_, timeout) = ours[0];
-        Some(format!(
+        let clause = format!(
             "{one} and {other} wait the same time before each election, such as {timeout}, so the votes split again \
              and again. Each server needs a new random timeout from a range (§5.2)"
-        ))
+        );
+        // No single step shows this, but the last election does.
+        Some(PossibleCause { at: steps.last()?.at, clause })
     })
 }
 
@@ -64,7 +67,7 @@ fn last_timeouts(steps: &[ProgramStep], server: ServerId, newest_term: Option<Te
 }
 
 /// Describes a server that repeatedly has a free vote, and does not give it to a candidate that deserves it.
-pub(super) fn refused_votes(steps: &[ProgramStep]) -> Option<String> {
+pub(super) fn refused_votes(steps: &[ProgramStep]) -> Option<PossibleCause> {
     const RULE: &str = "The later last term wins, and the length decides only between equal terms (§5.4.1)";
     let refusals: Vec<_> = since_last_vote(steps).iter().filter_map(RefusedVote::of).collect();
     let keeps_refusing = |voter, candidate| {
@@ -72,20 +75,23 @@ pub(super) fn refused_votes(steps: &[ProgramStep]) -> Option<String> {
     };
 
     let mut repeated = refusals.iter().filter(|refusal| keeps_refusing(refusal.voter, refusal.candidate));
-    repeated.find_map(|&RefusedVote { at, voter, candidate, log_ends }| match log_ends {
-        Some((ours, theirs)) if theirs == ours => Some(format!(
-            "at {at}, {voter} does not vote for {candidate}, although it has not voted in this term and both logs \
+    repeated.find_map(|&RefusedVote { at, voter, candidate, log_ends }| {
+        let clause = match log_ends {
+            Some((ours, theirs)) if theirs == ours => format!(
+                "at {at}, {voter} does not vote for {candidate}, although it has not voted in this term and both logs \
              are the same (§5.2)"
-        )),
-        Some((ours, theirs)) if theirs > ours => Some(format!(
-            "at {at}, {voter} does not vote for {candidate}, although {candidate}'s log is at least as up to \
+            ),
+            Some((ours, theirs)) if theirs > ours => format!(
+                "at {at}, {voter} does not vote for {candidate}, although {candidate}'s log is at least as up to \
              date: it ends at {theirs}, and {voter}'s log at {ours}. {RULE}"
-        )),
-        None if keeps_refusing(candidate, voter) => Some(format!(
-            "since {at}, {voter} and {candidate} refuse each other their votes, although one of two logs is \
+            ),
+            None if keeps_refusing(candidate, voter) => format!(
+                "since {at}, {voter} and {candidate} refuse each other their votes, although one of two logs is \
              always at least as up to date as the other. {RULE}"
-        )),
-        _ => None,
+            ),
+            _ => return None,
+        };
+        Some(PossibleCause { at, clause })
     })
 }
 

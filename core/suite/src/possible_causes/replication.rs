@@ -1,10 +1,10 @@
 //! A follower whose log does not catch up (§5.3).
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::ServerId;
+use raft_sim_engine::programs::checks::PossibleCause;
 use raft_sim_engine::world::World;
 
 use super::ProgramStep;
@@ -13,7 +13,12 @@ use super::ProgramStep;
 const MIN_ATTEMPTS: usize = 20;
 
 /// Describes a follower whose log is behind its leader's, and stays the same through many messages of this leader.
-pub(super) fn stuck_log(steps: &[ProgramStep], world: &World, leader: ServerId, follower: ServerId) -> Option<String> {
+pub(super) fn stuck_log(
+    steps: &[ProgramStep],
+    world: &World,
+    leader: ServerId,
+    follower: ServerId,
+) -> Option<PossibleCause> {
     if world.is_cut(leader, follower) || world.is_cut(follower, leader) {
         return None;
     }
@@ -33,10 +38,11 @@ pub(super) fn stuck_log(steps: &[ProgramStep], world: &World, leader: ServerId, 
     let (newest, (_, leader_state)) = attempts.first()?;
     let (oldest, _) = attempts.last()?;
     let (ours, theirs) = (newest.after.log_end?, leader_state.log_end?);
-    Some(format!(
+    let clause = format!(
         "since {}, {follower} got {count} messages from the leader {leader} and stored no entry: its log ends at \
          {ours}, and {leader}'s log at {theirs}. A leader sends the missing entries again, and tries an earlier \
          entry after each rejection (§5.3)",
         oldest.at
-    ))
+    );
+    Some(PossibleCause { at: oldest.at, clause })
 }

@@ -164,6 +164,9 @@ impl Playback {
                 let is_first = self.world().checker().violations().first() == Some(violation);
                 is_first.then_some(Halt::Violated)
             }
+            What::Fails(_) if self.world().problem().is_some() && record.event == self.world().events() => {
+                Some(Halt::Program(ProgramHalt::Mistake))
+            }
             What::Fails(failure) if self.scenario().programs.are_needed() => {
                 Some(Halt::Program(ProgramHalt::Failed(failure.clone())))
             }

@@ -169,8 +169,11 @@ impl Playback {
         self.unfinished = Some(Move::Retry(retry));
     }
 
-    /// Halts with the reason if a server needs an answer that no program will give.
+    /// Halts with the reason if a program has made a mistake, or if a server needs an answer that no program will give.
     pub(super) fn halt_if_answers_end(&mut self) {
+        if self.world().problem().is_some() {
+            return self.halt_with(Halt::Program(ProgramHalt::Mistake));
+        }
         if self.can_ask_program() {
             return;
         }
@@ -181,6 +184,11 @@ impl Playback {
             _ => ProgramHalt::Unanswered(question.clone()),
         };
         self.halt_with(Halt::Program(reason));
+    }
+
+    /// Returns true if nothing can follow the present event.
+    pub fn has_program_ended(&self) -> bool {
+        self.world().is_stopped() && !self.waits_here()
     }
 
     pub(super) fn can_ask_program(&self) -> bool {

@@ -47,6 +47,10 @@ impl Playback {
     }
 
     fn start(&mut self, glide: Option<Glide>) {
+        if self.has_program_ended() {
+            return self.halt_if_answers_end();
+        }
+
         // These two depend on the halt that the user is leaving, so they come first.
         self.count_note_as_read();
         self.decline_choice();

@@ -70,7 +70,7 @@ impl Diagnosis {
         let has_loss = !suspects.is_empty();
         if let Problem::Expected { condition, found, cause } = problem {
             let stall = Stall::new(&steps, condition, found);
-            text = stall.text(cause.as_deref()).unwrap_or(text);
+            text = stall.text(cause.as_ref()).unwrap_or(text);
             suspects.extend(stall.suspects(&evidence));
         } else {
             suspects.extend(evidence.suspects(problem));

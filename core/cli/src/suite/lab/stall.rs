@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use raft_core::{Index, ServerId};
-use raft_sim_engine::programs::checks::cause_sentence;
+use raft_sim_engine::programs::checks::{PossibleCause, cause_sentence};
 use raft_sim_suite::{Effect, Input};
 
 use super::effects::applied_indexes;
@@ -45,7 +45,7 @@ impl<'a> Stall<'a> {
     }
 
     /// Describes the problem by the lagging server, if there is one.
-    pub fn text(&self, cause: Option<&str>) -> Option<String> {
+    pub fn text(&self, cause: Option<&PossibleCause>) -> Option<String> {
         let Stall { condition, highest, lagging } = *self;
         let (server, Progress { applied, rejections }) = lagging?;
 

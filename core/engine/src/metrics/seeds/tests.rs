@@ -3,13 +3,12 @@
 use alloc::string::ToString;
 use alloc::vec;
 
-use raft_sim_scenario::parse;
-
 use super::*;
 use crate::metrics::Report;
 
 fn plan(text: &str, until: Option<Time>) -> Plan {
-    Plan::new(parse(&alloc::format!("raft 1\n{text}")).expect("a scenario"), Time::ZERO, until)
+    let parsed = parse(&alloc::format!("raft 1\n{text}")).expect("a scenario");
+    Plan::new(BuiltIn::of(parsed.scenario).expect("no program"), Time::ZERO, until).with_lines(parsed.lines)
 }
 
 /// A run that was without a leader for this long.

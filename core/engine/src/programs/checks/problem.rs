@@ -5,7 +5,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
-use raft_core::{Index, Position, ServerId, Term};
+use raft_core::{Index, Position, ServerId, Term, Time};
 use raft_sim_scenario::programs::contract::Fault;
 
 use crate::checks::linearizability::Asked;
@@ -211,8 +211,8 @@ pub enum Problem {
         condition: String,
         /// The state instead.
         found: String,
-        /// The typical mistake that the steps of the run show, as a clause.
-        cause: Option<String>,
+        /// The typical mistake that the steps of the run show.
+        cause: Option<PossibleCause>,
     },
     /// The scenario needs a certain leader, and the servers elected another one. Every Raft may do so.
     OtherLeader {
@@ -308,9 +308,18 @@ impl Problem {
     }
 }
 
+/// A typical mistake that the steps of a failed run show.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct PossibleCause {
+    /// The time of the step that shows it.
+    pub at: Time,
+    /// The mistake, as a clause.
+    pub clause: String,
+}
+
 /// Returns the sentence about a possible cause, with the space before it. It is empty without a cause.
-pub fn cause_sentence(cause: Option<&str>) -> String {
-    cause.map(|cause| alloc::format!(" A possible cause: {cause}.")).unwrap_or_default()
+pub fn cause_sentence(cause: Option<&PossibleCause>) -> String {
+    cause.map(|cause| alloc::format!(" A possible cause: {}.", cause.clause)).unwrap_or_default()
 }
 
 impl fmt::Display for Problem {
@@ -432,7 +441,7 @@ impl fmt::Display for Problem {
                 )
             }
             Problem::Expected { condition, found, cause } => {
-                write!(f, "The scenario expects \"{condition}\", but {found}.{}", cause_sentence(cause.as_deref()))
+                write!(f, "The scenario expects \"{condition}\", but {found}.{}", cause_sentence(cause.as_ref()))
             }
             Problem::OtherLeader { server, leader } => {
                 write!(f, "This scenario needs {server} as the leader, and the servers elected {leader}.")

@@ -75,14 +75,16 @@ impl World {
         // A failed check is returned only at the end, so that the event list still shows what the program did.
         let checked = outside.store_and_check_report(id, program, stored, input, answer);
 
-        let mut log_notes = match changed_log {
-            Some(log) => follow_log(program, input, log, &outside.commands, &mut outside.entries),
-            None => Vec::new(),
-        };
-        if is_start {
-            // These entries come from the disk.
-            log_notes.clear();
+        let change = changed_log.map(|log| follow_log(program, input, log, &outside.commands, &mut outside.entries));
+        // The entries of a start come from the disk.
+        let change = if is_start { None } else { change };
+        if let Some(LogChange { appended, .. }) = &change
+            && self.metrics.counts()
+        {
+            let entries = || Index::all(appended.clone()).filter_map(|index| program.log.entry(index));
+            self.metrics.stored(id, entries().count(), entries().map(|entry| entry.payload.len()).sum());
         }
+        let log_notes = change.map(|change| infer_log_notes(program, change)).unwrap_or_default();
 
         let from = if let Input::Message { from, .. } = input { Some(*from) } else { None };
         let after = ServerSummary::of(&process.node);
@@ -218,6 +220,9 @@ impl Outside {
         input: &Input,
         answer: &Answer,
     ) -> Result<(), Problem> {
+        let Report { role, vote, log, .. } = &answer.report;
+        let [had_role, had_vote, had_log] = self.reported.unwrap_or_default();
+        self.reported = Some([had_role || role.is_some(), had_vote || vote.is_some(), had_log || log.is_some()]);
         self.forget_unclear_vote(id, &mut program.report, &answer.report);
 
         // The first check compares the new report with the old one, and the others need the merged report.
@@ -279,7 +284,7 @@ fn follow_log(
     log: &Terms,
     commands: &BTreeMap<Arc<str>, Command>,
     entries: &mut Arc<BTreeMap<Position, Payload>>,
-) -> Vec<Note> {
+) -> LogChange {
     // The answer to a request shows the content of the entry that it adds.
     let added = log.end().filter(|end| end.index == program.log.last_index().next());
     let content = match input {
@@ -291,7 +296,11 @@ fn follow_log(
         Arc::make_mut(entries).entry(at).or_insert(content);
     }
 
-    let LogChange { appended, removed } = program.follow(log, |at| entries.get(&at).cloned().unwrap_or(Payload::Noop));
+    program.follow(log, |at| entries.get(&at).cloned().unwrap_or(Payload::Noop))
+}
+
+/// Returns the notes about a change of a program's log.
+fn infer_log_notes(program: &Program, LogChange { appended, removed }: LogChange) -> Vec<Note> {
     let mut notes = Vec::new();
     if let Some((from, last)) = removed {
         let theirs = program.log.term(from.index).unwrap_or_default();
@@ -302,10 +311,14 @@ fn follow_log(
     if first > last {
         return notes;
     }
+    // An entry of unknown content counts as a no-op, but can also be a request that the program appends late.
+    let opens_term = program.log.term(last.previous()) != program.log.term(last);
+    let is_empty = opens_term && program.requests.is_empty();
     match program.log.entry(last).map(|entry| &entry.payload) {
         _ if !program.leads() => notes.push(Note::Stores { first, last }),
         Some(Payload::Command(_)) => notes.push(Note::AppendsCommand { at: program.log.last() }),
-        Some(Payload::Noop) => notes.push(Note::AppendsNoop { at: program.log.last() }),
+        Some(Payload::Noop) if is_empty => notes.push(Note::AppendsNoop { at: program.log.last() }),
+        Some(Payload::Noop) => notes.push(Note::Stores { first, last }),
         _ => {}
     }
     notes

@@ -68,6 +68,9 @@ impl Playback {
         if run.rules_to_write.iter().any(|rule| run.written_rule(*rule).is_none()) {
             return Err(text!("the exercise asks for a rule, so write that first"));
         }
+        if self.world().problem().is_some() {
+            return Err(text!("the program has failed here, so step back first"));
+        }
         // A further step would replace the delayed one, like any step of the future.
         if self.program.has_delayed_action && self.waits_here() {
             return Err(text!("your program has not answered the previous action yet"));

@@ -5,7 +5,7 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::Cursor;
 use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Scenario, text};
+use raft_sim_scenario::{Protocol, Scenario, text};
 use raft_sim_suite::refused;
 
 use super::Playback;
@@ -22,9 +22,8 @@ pub fn for_program(scenario: &Scenario) -> Result<Scenario, Text> {
     if scenario.is_exercise() {
         return Err(text!("exercises are written for the built-in Raft"));
     }
-    // The home page and the whiteboard write the `start` lines for the user, so the reason does not quote them.
-    if !scenario.starts.is_empty() {
-        return Err(text!("its servers start with given logs, and only the program knows its disk"));
+    if let Some(reason) = needs_built_in_header(scenario) {
+        return Err(reason);
     }
 
     // A story whose line `supplied` the user has deleted would get it back with its link, and then play differently.
@@ -34,6 +33,22 @@ pub fn for_program(scenario: &Scenario) -> Result<Scenario, Text> {
         Some(refusal) => Err(Text::verbatim(refusal.reason)),
         None => Ok(played),
     }
+}
+
+/// Returns the reason why the header is for the built-in servers. The page writes these lines for the user, so the
+/// reason does not quote them.
+fn needs_built_in_header(scenario: &Scenario) -> Option<Text> {
+    Some(if scenario.protocol != Protocol::Raft {
+        text!("its servers use Multi-Paxos")
+    } else if !scenario.bugs.is_empty() || !scenario.rules.is_empty() {
+        text!("it changes a rule of the built-in Raft")
+    } else if !scenario.starts.is_empty() {
+        text!("its servers start with given logs, and only the program knows its disk")
+    } else if !scenario.learners.is_empty() || !scenario.newcomers().is_empty() {
+        text!("it has a learner, or a server that starts only when it is added")
+    } else {
+        return None;
+    })
 }
 
 impl Playback {
