@@ -72,6 +72,7 @@ const MAIN_FILES: &[&str] = &[
     "share-moment",
     "share-one-file",
     "supplied-texts",
+    "tools",
     "trace",
     "typed-work",
     "url-released",

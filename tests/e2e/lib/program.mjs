@@ -35,7 +35,7 @@ export async function showFailure(page, timeout = 90_000) {
   const [stage, title] = await failed.locator("b").allTextContents();
   const says = await failed.locator("p").last().textContent();
   await button(failed, "Show this run").click();
-  await page.getByRole("main").getByRole("button", { name: "Continue" }).waitFor({ timeout });
+  await page.locator("#stop-says").waitFor({ timeout });
   return { stage, title, says };
 }
 

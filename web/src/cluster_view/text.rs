@@ -115,8 +115,12 @@ pub fn log_name(moment: &Moment<'_>, server: &ServerState<'_>, columns: Columns)
         return text!("{row}: {entries}", row = head, entries);
     }
 
-    let commit_state =
-        text!("it knows that {committed} of these {shown} are committed", committed, shown = entries.len());
+    let shown = entries.len();
+    let commit_state = if moment.has_programs() {
+        text!("it has applied {applied} of these {shown}", applied = committed, shown)
+    } else {
+        text!("it knows that {committed} of these {shown} are committed", committed, shown)
+    };
     let replication =
         server.progress.map(|(next, matched)| text!("matchIndex {matched}, nextIndex {next}", matched, next));
     let progress = listed(vec![commit_state, replication.unwrap_or_default()]);

@@ -130,8 +130,9 @@ fn difference_notes(comparison: &Comparison, moment: &Moment<'_>) -> Vec<(Server
 
 /// Returns the content of a picture for screen readers.
 fn describe_servers(comparison: &Comparison, side: usize) -> Vec<Text> {
-    let servers = Moment::of(comparison.sides[side].world(), &[]).servers;
-    servers.iter().map(|server| common::server_with_log(&comparison.labels.name(server.id), server)).collect()
+    let moment = Moment::of(comparison.sides[side].world(), &[]);
+    let names = &comparison.labels;
+    moment.servers.iter().map(|server| common::server_with_log(&moment, &names.name(server.id), server)).collect()
 }
 
 /// The two charts of the sandbox. The figures beside them are those of the result.

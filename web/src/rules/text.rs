@@ -93,6 +93,14 @@ pub fn status(off: usize, edited: usize, violated: Option<&'static str>) -> Text
     Text::sentences(sentences)
 }
 
+/// Returns the same for a program or a recording, whose rules nobody knows.
+pub fn status_of_program(violated: Option<&'static str>) -> Text {
+    Text::sentences([
+        "These are the rules of the built-in Raft, and they do not change a program.".into(),
+        violated.map(|property| text!("This run violates {property}.", property)).unwrap_or_default(),
+    ])
+}
+
 /// Returns the name of the button that explains a rule.
 pub fn about(title: &'static str) -> Text {
     text!("About this rule: {title}", title)

@@ -14,6 +14,7 @@ use super::expressions_view::ExpressionList;
 use super::text as texts;
 use super::title_text::title;
 use super::{effect, expressions_view, is_found, rules_of, switched};
+use crate::components::built_in_only::has_programs;
 use crate::components::reference_view::section_tag;
 use crate::dom::browser;
 use crate::dom::flow::When;
@@ -65,7 +66,8 @@ pub fn RulesPanel(
     let page = use_page();
     let off = Memo::new(move |_| page.cluster.with(|cluster| cluster.bugs.clone()));
     let is_paxos = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos));
-    let status = Memo::new(move |_| page.cluster.with(status_of));
+    let has_programs = has_programs(page);
+    let status = Memo::new(move |_| page.cluster.with(|cluster| status_of(cluster, has_programs.get())));
 
     let all_on_button = || view! { <AllRulesOnButton /> }.into_any();
     let tools = match search {
@@ -95,8 +97,12 @@ pub fn RulesPanel(
     }
 }
 
-fn status_of(cluster: &ClusterState) -> Text {
-    texts::status(cluster.bugs.len(), cluster.rules.len(), cluster.broken.first().copied())
+fn status_of(cluster: &ClusterState, has_programs: bool) -> Text {
+    let violated = cluster.broken.first().copied();
+    if has_programs {
+        return texts::status_of_program(violated);
+    }
+    texts::status(cluster.bugs.len(), cluster.rules.len(), violated)
 }
 
 /// Returns true if rules are off, but no safety property needs them, and no rule is edited.

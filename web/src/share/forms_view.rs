@@ -92,6 +92,9 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
                 };
                 view! { <Anew view=picture /> }.into_any()
             }
+            Form::Frame | Form::Component if page.scenario().programs.are_needed() => {
+                view! { <p class="tool-refusal">{t(texts::EMBED_LACKS_PROGRAM)}</p> }.into_any()
+            }
             Form::Frame | Form::Component => {
                 let is_component = form == Form::Component;
                 let embeds = StoryEmbeds::load(page);

@@ -92,6 +92,9 @@ pub fn description(page: Page, is_story: bool) -> Text {
         }
         (true, true) => text!("This link opens the chapter at its beginning."),
         (true, false) => text!("This link opens the chapter at this stop."),
+        _ if page.scenario().programs.are_needed() => text!(
+            "This link contains the actions of the run, but no program or recording. The recipient can play them with the built-in Raft."
+        ),
         (false, true) => text!(
             "This link opens the story at its beginning. The link contains the whole story: nothing is stored on a server."
         ),

@@ -152,6 +152,8 @@ pub const SAVE_PNG: &str = "Save the PNG";
 pub const MAKE: &str = "Create the GIF";
 /// The button that cancels the export.
 pub const CANCEL: &str = "Cancel";
+/// The reason why the run of a program or a recording has no embed.
+pub const EMBED_LACKS_PROGRAM: &str = "An embed cannot contain a program or a recording, so share a picture or slides.";
 /// The message after a cancelled export.
 pub const CANCELLED: &str = "Cancelled.";
 /// The error for a run with too many events.

@@ -124,7 +124,9 @@ fn link_with_preview(
 
     // The preview has the picture and the words of a story or a sandbox, which a seek has yet to reach.
     let is_seeking = Memo::new(move |_| page.watch(Playback::is_seeking));
-    let has_preview = move || !is_too_long.get() && !page.has_lesson() && !is_seeking.get();
+    // No link contains a program, so the recipient does not get its picture.
+    let is_whole = !page.scenario().programs.are_needed();
+    let has_preview = move || is_whole && !is_too_long.get() && !page.has_lesson() && !is_seeking.get();
     let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
 
     view! {

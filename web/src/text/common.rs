@@ -11,7 +11,7 @@ use raft_sim_explain::narration;
 use raft_sim_explain::storyboard::MAX_STORY_EVENTS;
 use raft_sim_explain::why::{Question, Step};
 pub use raft_sim_picture::arrow_labels::message_name as kind;
-use raft_sim_picture::moment::ServerState;
+use raft_sim_picture::moment::{Moment, ServerState};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 pub use raft_sim_scenario::units::length;
@@ -157,12 +157,15 @@ pub fn role(role: RoleName, condition: Condition) -> &'static str {
 }
 
 /// Returns what a picture of logs shows of a server, for screen readers.
-pub fn server_with_log(name: &str, server: &ServerState<'_>) -> Text {
+pub fn server_with_log(moment: &Moment<'_>, name: &str, server: &ServerState<'_>) -> Text {
     let name = Text::verbatim(name);
     let role = role(server.role, server.condition);
     let state = text!("{name}: {role}, term {term}", name, role, term = server.term);
 
     let Some(last) = server.log.map(|log| log.last_index()) else { return state };
+    if moment.has_programs() {
+        return text!("{state}, last index {last}, applied index {applied}", state, last, applied = server.commit);
+    }
     text!("{state}, last index {last}, commit index {commit}", state, last, commit = server.commit)
 }
 

@@ -343,11 +343,9 @@ impl Walk {
 
     /// Returns what the picture shows of each server, with its whole name.
     pub fn described(&self) -> Vec<Text> {
-        self.moment()
-            .servers
-            .iter()
-            .map(|server| common::server_with_log(self.replay.name(server.id), server))
-            .collect()
+        let moment = self.moment();
+        let describe = |server: &ServerState<'_>| common::server_with_log(&moment, self.replay.name(server.id), server);
+        moment.servers.iter().map(describe).collect()
     }
 
     /// Returns a line for each of up to `2 * around` steps, starting `around` steps before the current position.

@@ -371,6 +371,12 @@ impl<'a> Moment<'a> {
         if self.is_drawn(entry) { basic_text::entry(index.0) } else { self.caption_of(entry) }
     }
 
+    /// Returns true if the servers are programs. They report no commit index, so [`ServerState::commit`] is the last
+    /// index that each has applied.
+    pub fn has_programs(&self) -> bool {
+        self.world.is_some_and(World::has_programs)
+    }
+
     /// Returns true if an entry was committed, and no server has it any more.
     pub fn has_lost_entry(&self) -> bool {
         self.lost().next().is_some()
