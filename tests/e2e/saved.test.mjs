@@ -160,7 +160,7 @@ describe("a stranger's file is refused whole, with what is wrong", () => {
     ["no JSON", "<script>alert(1)</script>", "the file is not valid JSON at byte 0"],
     ["deep", "[".repeat(200_000), "the file is not valid JSON"],
     ["of something else", '{"runs": []}', "no saved work of this playground"],
-    ["of another version", file([run], 2), "no saved work of this playground"],
+    ["of another version", file([run], 2), "needs a newer version"],
     ["too large", " ".repeat(17_000_000), "larger than 16 MiB"],
     ["too many runs", file(Array.from({ length: 201 }, () => run)), "201 runs"],
     ["a script for a link", file([run, { ...run, link: "javascript:alert(1)" }]), "the link of run 2"],
