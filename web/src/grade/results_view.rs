@@ -11,7 +11,7 @@ use super::grading::with_results;
 use super::slices::in_slices;
 use super::table_view::StudentTable;
 use super::text as texts;
-use crate::dom::copy_and_save::save_file;
+use crate::dom::copy_and_save::{download, file_url, save_file};
 use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
 use crate::text::language::t;
@@ -74,10 +74,14 @@ pub fn input_cells(results: &Results, row: &Row) -> AnyView {
 #[component]
 pub fn SaveResults() -> impl IntoView {
     let page = use_page();
+    let owner = Owner::current().unwrap_or_default();
     let save = move |_| {
-        if let Some(table) = with_results(page, |results| Some(results.csv())) {
-            leptos::task::spawn_local(async { save_file("results.csv", &in_slices(table).await) });
-        }
+        let Some(table) = with_results(page, |results| Some(results.csv())) else { return };
+        let owner = owner.clone();
+        leptos::task::spawn_local(async move {
+            let table = in_slices(table).await;
+            download("results.csv", &owner.with(|| file_url(&table)));
+        });
     };
     view! {
         <div class="row">
