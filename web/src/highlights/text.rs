@@ -169,7 +169,7 @@ fn news(belief: &Belief, now: Time) -> Text {
     let server = belief.heard.server;
     match belief.heard.until {
         Some(until) => {
-            text!("{server}: messages can have told its state of {time} ago.", server, time = since(until, now))
+            text!("{server}: messages may have reported its state of {time} ago.", server, time = since(until, now))
         }
         None => text!("{server}: no message from it.", server),
     }

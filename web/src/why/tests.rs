@@ -110,7 +110,9 @@ fn an_answer_names_its_entry_if_the_logs_differ() {
 fn steps_are_instructions_and_a_wait_counts_from_the_previous_one() {
     let playback = shelf("leader-crash", 585);
     let goal = Goal::of(Question::NotLeader(ServerId(2)), playback.world());
-    let Found::Way(way) = Search::new(goal, BuiltIn::of(playback.world()).unwrap()).finish() else { panic!("a way") };
+    let Found::Way(way) = Search::new(goal, BuiltIn::of(playback.world()).expect("built-in servers")).finish() else {
+        panic!("a way")
+    };
     let told = steps(&way, playback.world());
     assert_eq!(told.len(), way.len());
     assert_eq!(told[0], "S2's election timer expires.");

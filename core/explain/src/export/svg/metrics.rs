@@ -34,9 +34,11 @@ const FOOTER_HEIGHT: i64 = 24;
 /// The name of a chart, and the function that returns the value of each column.
 type Chart = (Text, fn(&ColumnReport) -> u64);
 
-fn charts() -> [Chart; 5] {
+fn charts(has_programs: bool) -> [Chart; 5] {
+    // A program reports only which entries it applies.
+    let entries = if has_programs { text!("entries applied") } else { text!("entries committed") };
     [
-        (text!("entries committed"), |column| column.committed.into()),
+        (entries, |column| column.committed.into()),
         (text!("messages sent"), |column| column.messages.into()),
         (text!("bytes sent"), |column| column.traffic),
         (text!("messages in flight"), |column| column.in_flight.into()),
@@ -55,7 +57,7 @@ pub fn metrics(excerpt: &Excerpt) -> String {
         (text!("heartbeat gaps"), &report.silences),
     ]);
 
-    let charts = charts();
+    let charts = charts(excerpt.world().has_programs());
     let charts_top = FIRST_ROW_Y + ROW_HEIGHT * rows.len() as i64 + GAP_BELOW_TABLE;
     let height = charts_top + CHART_SPACING * charts.len() as i64 + FOOTER_HEIGHT;
     let subject = text!(
