@@ -9,7 +9,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before, describe, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { sample } from "./lib/effort.mjs";
@@ -55,7 +55,9 @@ async function controlsOf(part) {
   for (const line of lines) {
     const depth = line.indexOf("-");
     if (depth > skippedDepth) continue;
-    skippedDepth = /^ *- '?(list|table|group "(Cluster|Replication)|combobox "(?!Other formats))/.test(line) ? depth : Number.POSITIVE_INFINITY;
+    skippedDepth = /^ *- '?(list|table|group "(Cluster|Replication)|combobox "(?!Other formats))/.test(line)
+      ? depth
+      : Number.POSITIVE_INFINITY;
     const name = /^ *- '?(?:button|tab|switch|option) "([^"]+)"/.exec(line)?.[1];
     if (name) names.push(name);
   }
@@ -81,21 +83,37 @@ test("the table has each kind of run, and a row for each tool", async (t) => {
   offered.push(...(await controlsOf(page.getByRole("dialog"))));
 
   const known = [...NO_TOOLS, ...Object.values(TOOLS).flatMap(({ controls = [] }) => controls)];
-  const isKnown = (name) => known.some((control) => (control instanceof RegExp ? control.test(name) : control === name));
-  assert.deepEqual([...new Set(offered)].filter((name) => !isKnown(name)), [], "these controls have no row");
+  const isKnown = (name) =>
+    known.some((control) => (control instanceof RegExp ? control.test(name) : control === name));
+  assert.deepEqual(
+    [...new Set(offered)].filter((name) => !isKnown(name)),
+    [],
+    "these controls have no row",
+  );
   const isOffered = (control) => control instanceof RegExp || offered.includes(control);
-  assert.deepEqual(known.filter((control) => !isOffered(control)), [], "these controls were not found");
+  assert.deepEqual(
+    known.filter((control) => !isOffered(control)),
+    [],
+    "these controls were not found",
+  );
 });
 
 for (const kind of sample(COLUMNS, 2)) {
-  test(`the tools with the run "${kind}"`, { timeout: 1_800_000 }, async (t) => {
-    const run = await open(t, kind);
+  describe(`${kind}:`, () => {
+    // The rows of a column share a page, until one of them changes the run or fails.
+    const cleanUps = [];
+    let run;
     let needsFreshPage = false;
+    after(async () => {
+      for (const cleanUp of cleanUps.reverse()) await cleanUp();
+    });
+
     for (const [name, ...cells] of ROWS) {
       const { check, changesRun, needsRelease } = TOOLS[name];
       const cell = cells[COLUMNS.indexOf(kind)];
-      await t.test(`${name} ${cell}`, { skip: needsRelease && DRAFT }, async () => {
+      test(`${name} ${cell}`, { skip: needsRelease && DRAFT, timeout: 300_000 }, async () => {
         if (needsFreshPage) await run.reopen();
+        run ??= await open({ after: (cleanUp) => cleanUps.push(cleanUp) }, kind);
         needsFreshPage = true;
         const reason = await check(run);
         needsFreshPage = Boolean(changesRun);

@@ -6,7 +6,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { writeOneFile } from "../lib/one-file.mjs";
-import { command as send, raftlab, raftlabPath, until } from "../lib/play.mjs";
+import { raftlab, raftlabPath, command as send, until } from "../lib/play.mjs";
 import { serveCommand } from "../lib/program.mjs";
 import { down, KINDS, MOMENT, textOf } from "./kinds.mjs";
 
@@ -17,7 +17,10 @@ const REFUSED = 2;
 const command = (name, words, check) => ({
   controls: [`raftlab ${name}`],
   check(run) {
-    const { status, stdout, stderr } = spawnSync(raftlabPath(), [name, ...words(run)], { cwd: run.folder, encoding: "utf8" });
+    const { status, stdout, stderr } = spawnSync(raftlabPath(), [name, ...words(run)], {
+      cwd: run.folder,
+      encoding: "utf8",
+    });
     if (status === REFUSED) return stderr.trim();
     check(run, stdout, status);
   },
@@ -35,7 +38,10 @@ const server = (name, words, check) => ({
     try {
       const page = await run.openPage({ url: address, wait: "html[data-boot=ready]" });
       const missing = page.getByText(/a link never contains a program/);
-      await missing.or(page.getByRole("group", { name: /^Cluster of/ })).first().waitFor();
+      await missing
+        .or(page.getByRole("group", { name: /^Cluster of/ }))
+        .first()
+        .waitFor();
       if (await missing.isVisible()) return await missing.textContent();
 
       await send(page, "pause");
@@ -95,8 +101,13 @@ export const COMMANDS = {
     (run) => ["--from", run.input, "--goal", "leader", "--seeds", "0..200", "--jobs", "1"],
     (run, output) => {
       // The result continues the run, with its rules, until a server leads.
-      const state = JSON.parse(spawnSync(raftlabPath(), ["run", file(run, "found.raft", output), "--state"], { encoding: "utf8" }).stdout);
-      assert.ok(state.servers.some(({ role }) => role === "leader"), output);
+      const state = JSON.parse(
+        spawnSync(raftlabPath(), ["run", file(run, "found.raft", output), "--state"], { encoding: "utf8" }).stdout,
+      );
+      assert.ok(
+        state.servers.some(({ role }) => role === "leader"),
+        output,
+      );
       assert.deepEqual(output.match(/^(bug|rule|protocol) .*/gm), run.text.match(/^(bug|rule|protocol) .*/gm));
     },
   ),
@@ -129,7 +140,7 @@ export const COMMANDS = {
   "raftlab-export": command(
     "export",
     (run) => [run.input, "--as", "json", "--to", "600ms"],
-    (run, output) => assert.deepEqual(JSON.parse(output).state, run.state),
+    (run, output) => sameState(run, JSON.parse(output).state),
   ),
 
   "raftlab-trace": command(
@@ -144,7 +155,8 @@ export const COMMANDS = {
   "raftlab-test": command(
     "test",
     (run) => ["--replay", run.input, "--", ...run.ownProgram],
-    (run, output, status) => assert.deepEqual([status, /both leaders/.test(output)], isUnsafe(run) ? [1, true] : [0, false], output),
+    (run, output, status) =>
+      assert.deepEqual([status, /both leaders/.test(output)], isUnsafe(run) ? [1, true] : [0, false], output),
   ),
 
   "raftlab-format": command(

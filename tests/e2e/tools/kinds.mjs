@@ -35,8 +35,13 @@ export const KINDS = {
  * @param {string} folder
  */
 function record(folder) {
-  writeFileSync(join(folder, "once.mjs"), changed(['if (input.timer === "election")', 'if (input.timer === "election" && state.term === 0)']));
-  spawnSync(raftlabPath(), ["test", "--stage", "re-election", "--seeds", "1..2", "--", process.execPath, "once.mjs"], { cwd: folder });
+  writeFileSync(
+    join(folder, "once.mjs"),
+    changed(['if (input.timer === "election")', 'if (input.timer === "election" && state.term === 0)']),
+  );
+  spawnSync(raftlabPath(), ["test", "--stage", "re-election", "--seeds", "1..2", "--", process.execPath, "once.mjs"], {
+    cwd: folder,
+  });
   return join(folder, "raftlab-failures", "re-election-a-new-leader-replaces-a-crashed-leader.jsonl");
 }
 
@@ -61,7 +66,9 @@ export async function save(page, control) {
 /** Returns the time of the run's first crash in milliseconds, from the list of events. */
 export async function crashTime(page) {
   await openTab(page, "Events");
-  return Number.parseFloat(await page.getByRole("tabpanel").getByRole("listitem").filter({ hasText: "crashes" }).first().innerText());
+  return Number.parseFloat(
+    await page.getByRole("tabpanel").getByRole("listitem").filter({ hasText: "crashes" }).first().innerText(),
+  );
 }
 
 async function goToMoment(page) {

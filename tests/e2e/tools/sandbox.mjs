@@ -5,11 +5,24 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { RAFT } from "../lib/mistakes.mjs";
-import { button, leader, openSettings, openTab, pause, play, raftlab, scenario, speed, state, step, until } from "../lib/play.mjs";
+import {
+  button,
+  leader,
+  openSettings,
+  openTab,
+  pause,
+  raftlab,
+  scenario,
+  speed,
+  state,
+  step,
+  until,
+} from "../lib/play.mjs";
 import { write } from "../lib/program.mjs";
 import { crashTime, down, MOMENT, refusal, save } from "./kinds.mjs";
 
 const NEEDS_BUILT_IN = /^This tool simulates further runs, so it needs the built-in servers/;
+const NO_FAULTS = /^Stopped, because a safety property is violated|the recording has no answer/;
 const CANNOT_PLAY = /a program cannot play the original run: /;
 
 const panel = (page) => page.getByRole("tabpanel");
@@ -18,7 +31,10 @@ const region = (page, name) => page.getByRole("region", { name, exact: true });
 /** Checks that a picture has each server of the run, with its role and term. */
 async function checkPicture({ page, state }) {
   for (const { id, role, term } of state.servers) {
-    await button(page.getByRole("main"), new RegExp(`^${id} ${role === "down" ? "crashed" : role} term ${term}\\b`)).waitFor();
+    await button(
+      page.getByRole("main"),
+      new RegExp(`^${id} ${role === "down" ? "crashed" : role} term ${term}\\b`),
+    ).waitFor();
   }
 }
 
@@ -35,7 +51,10 @@ async function askWhy(page) {
 /** Returns the whole milliseconds in which the list of events has no leader. Every leader of these runs crashes. */
 async function timeWithoutLeader(page) {
   await openTab(page, "Events");
-  await panel(page).getByText(/crashes/).first().waitFor();
+  await panel(page)
+    .getByText(/crashes/)
+    .first()
+    .waitFor();
   const events = await panel(page).getByRole("listitem").allInnerTexts();
   const timeOf = (pattern) => Number.parseFloat(events.find((event) => pattern.test(event)));
   return timeOf(/becomes the leader/) + MOMENT / 1_000 - timeOf(/crashes/);
@@ -75,19 +94,26 @@ export const SANDBOX = {
     async check({ page, state, hasProgram }) {
       await openTab(page, "Inspect");
       await button(page, "State of all servers").click();
-      for (const { id, term } of state.servers) await page.getByRole("row", { name: new RegExp(`^${id} ${term}\\b`) }).first().waitFor();
+      for (const { id, term } of state.servers)
+        await page
+          .getByRole("row", { name: new RegExp(`^${id} ?[a-z-]+ ${term}\\b`) })
+          .first()
+          .waitFor();
       assert.equal(await page.getByRole("columnheader", { name: "commitIndex" }).count(), hasProgram ? 0 : 1);
       await button(page, "State of all servers").click();
     },
   },
 
   events: {
-    controls: ["Events"],
+    controls: ["Events", "All events"],
     async check(run) {
       await openTab(run.page, "Events");
       const crashes = panel(run.page).getByText(/^S\d crashes\.$/);
       await crashes.first().waitFor();
-      assert.deepEqual(await crashes.allInnerTexts(), down(run).map((id) => `${id} crashes.`));
+      assert.deepEqual(
+        await crashes.allInnerTexts(),
+        down(run).map((id) => `${id} crashes.`),
+      );
     },
   },
 
@@ -120,9 +146,12 @@ export const SANDBOX = {
     controls: ["Highlight …"],
     async check({ page, state }) {
       await button(page, "Highlight …").click();
-      await button(region(page, "Highlights"), /^Commit/).click();
+      const commit = button(region(page, "Highlights"), /^Commit/);
+      if ((await commit.getAttribute("aria-pressed")) !== "true") await commit.click();
       const copies = state.servers.filter((server) => server.log.length > 0).length;
-      await region(page, "Highlights").getByText(new RegExp(`^1 .* on ${copies} of 3`)).waitFor();
+      await region(page, "Highlights")
+        .getByText(new RegExp(`^1 .* on ${copies} of 3`))
+        .waitFor();
       await button(page, "Close highlight").click();
     },
   },
@@ -132,7 +161,10 @@ export const SANDBOX = {
     async check({ page }) {
       const leaderless = MOMENT / 1_000 - (await crashTime(page));
       await button(page, "Show the space-time diagram").click();
-      const label = page.getByRole("img", { name: /^Space-time diagram/ }).getByText(/^no leader, /).last();
+      const label = page
+        .getByRole("img", { name: /^Space-time diagram/ })
+        .getByText(/^no leader, /)
+        .last();
       assertNear(await label.textContent(), leaderless);
       await button(page, "Hide the space-time diagram").click();
     },
@@ -167,7 +199,14 @@ export const SANDBOX = {
   },
 
   settings: {
-    controls: ["Settings", "Slow down one server", "Elections", "Replication and snapshots", "Network and disks", "Clients and reads"],
+    controls: [
+      "Settings",
+      "Slow down one server",
+      "Elections",
+      "Replication and snapshots",
+      "Network and disks",
+      "Clients and reads",
+    ],
     changesRun: true,
     async check({ page, hasProgram }) {
       const settings = await openSettings(page);
@@ -183,19 +222,22 @@ export const SANDBOX = {
 
   "random-faults": {
     changesRun: true,
-    async check({ page, text }) {
+    async check(run) {
+      const { page } = run;
+      // The faults wait for a whole cluster.
+      const heal = button(region(page, "Controls"), "Heal links");
+      if (await heal.isEnabled()) await heal.click();
+      for (const _ of down(run)) await button(region(page, "Controls"), /^Restart/).click();
+      await speed(page, "1×");
       const settings = await openSettings(page);
-      const box = settings.getByLabel("Random faults");
-      const refused = await refusal(settings.getByText(/recording/), box.and(page.locator(":enabled")));
+      await settings.getByLabel("Random faults").click();
+      const refused = await refusal(page.getByText(NO_FAULTS).first(), settings.getByText(/^Faults survived: [1-9]/));
       if (refused) return refused;
 
-      await speed(page, "1×");
-      await box.check();
-      await play(page);
-      await until(page, "some faults", (now) => now.t > 4_000_000 || !now.playing, 120_000);
       await pause(page);
-      const faults = (text) => text.match(/\b(crash|restart|pause|resume|partition|heal)\b/g).length;
-      assert.ok(faults(await scenario(page)) > faults(text));
+      await settings.getByText(/^Faults survived/).click();
+      const faults = (text) => text.match(/\b(crash|pause|partition)\b/g).length;
+      assert.ok(faults(await scenario(page)) > faults(run.text));
     },
   },
 
@@ -232,7 +274,13 @@ export const SANDBOX = {
     async check({ page, input, hasProgram }) {
       const expected = await timeWithoutLeader(page);
       await openTab(page, "Metrics");
-      assertNear(await page.getByRole("row", { name: /^Time without a leader/ }).first().innerText(), expected);
+      assertNear(
+        await page
+          .getByRole("row", { name: /^Time without a leader/ })
+          .first()
+          .innerText(),
+        expected,
+      );
       assert.equal(await page.getByRole("row", { name: /^Committed entries \d/ }).count(), hasProgram ? 0 : 1);
 
       if (hasProgram) return;
@@ -258,12 +306,24 @@ export const SANDBOX = {
   },
 
   rules: {
-    controls: ["Rules", "All rules on", "Persistence", "Log consistency", "Commitment", "Membership changes", "Snapshots", "Write the rules yourself"],
+    controls: [
+      "Rules",
+      "All rules on",
+      "Persistence",
+      "Log consistency",
+      "Commitment",
+      "Membership changes",
+      "Snapshots",
+      "Write the rules yourself",
+    ],
     changesRun: true,
     async check({ page, text }) {
       await openTab(page, "Rules");
       const status = page.locator(".rules-status");
-      const refused = await refusal(status.getByText(/do not change a program/), status.getByText(/(is|are) (on|off|edited)\./));
+      const refused = await refusal(
+        status.getByText(/do not change a program/),
+        status.getByText(/(is|are) (on|off|edited)\./),
+      );
       if (refused) return refused;
 
       const bugs = (text) => text.match(/^bug /gm)?.length ?? 0;
@@ -294,7 +354,9 @@ export const SANDBOX = {
         await button(search, "Open it").click({ timeout: 120_000 });
         assert.match(await scenario(page), /^bug double-vote$/m);
       } else {
-        await search.getByText(/^No violation in [\d,]+ runs/).waitFor({ timeout: 120_000 });
+        await search.getByText(/\d{3} runs/).waitFor({ timeout: 120_000 });
+        await button(search, "Cancel").click();
+        await search.getByText(/No violation in [\d,]+ runs/).waitFor();
         assert.equal(await button(search, "Open it").count(), 0, kind);
       }
     },
@@ -314,19 +376,25 @@ export const SANDBOX = {
   code: {
     controls: ["Code", "Run on the servers", "Test", "Compare with Raft", "Save as a file", "Use the template"],
     changesRun: true,
-    async check({ page }) {
+    async check(run) {
+      const { page } = run;
       await write(page, RAFT);
       await button(page, "Run on the servers").click();
-      const refused = await refusal(page.getByText(CANNOT_PLAY).first(), page.getByText("The servers run your program."));
+      const refused = await refusal(
+        page.getByText(CANNOT_PLAY).first(),
+        page.getByText("The servers run your program."),
+      );
       if (refused) return refused;
 
-      await until(page, "the program's run", (now) => now.servers.every((server) => server.config === null));
-      assert.deepEqual((await state(page)).violations, []);
+      await run.goToMoment();
+      const now = await state(page);
+      assert.deepEqual([down({ state: now }), now.violations], [down(run), []]);
+      assert.match(await page.getByRole("group", { name: /^Logs/ }).ariaSnapshot(), /it has applied/);
     },
   },
 
   present: {
-    controls: ["Present"],
+    controls: ["Present", "Read from the start"],
     changesRun: true,
     async check(run) {
       await button(run.page, "Present").click();
@@ -357,7 +425,12 @@ export const SANDBOX = {
       const { page } = run;
       await page.getByRole("switch", { name: "By hand" }).click();
       const board = page.getByRole("main", { name: "Whiteboard" });
-      const refused = await refusal(region(page, "Notices").getByText(/program|recording/).first(), board);
+      const refused = await refusal(
+        region(page, "Notices")
+          .getByText(/program|recording/)
+          .first(),
+        board,
+      );
       if (refused) return refused;
 
       await checkPicture(run);

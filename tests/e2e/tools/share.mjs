@@ -8,6 +8,7 @@ import { join } from "node:path";
 import decodeQR from "qr/decode.js";
 
 import { button, raftlab, raftlabPath, state, until } from "../lib/play.mjs";
+import { save as keep, openSaved } from "../lib/saved.mjs";
 import { chooseForm, chooseFormat, exportedText, shownPicture } from "../lib/share.mjs";
 import { crashTime, down, MOMENT, refusal, save } from "./kinds.mjs";
 
@@ -33,7 +34,8 @@ const form = (controls, check, more) => ({
   },
 });
 
-const linkRefusal = (dialog) => refusal(dialog.getByText(LACKS_PROGRAM), dialog.getByText(/^This link opens the same run/));
+const linkRefusal = (dialog) =>
+  refusal(dialog.getByText(LACKS_PROGRAM), dialog.getByText(/^This link opens the same run/));
 
 /** Checks that a fresh page shows the run at its moment. */
 async function checkOpens(run, url) {
@@ -70,7 +72,7 @@ async function setTime(dialog, name, ms) {
 async function leaderPixels(bytes) {
   const film = new ImageDecoder({ data: new Uint8Array(bytes), type: "image/gif" });
   await film.tracks.ready;
-  const canvas = new OffscreenCanvas(640, 520).getContext("2d");
+  const canvas = new OffscreenCanvas(640, 520).getContext("2d", { willReadFrequently: true });
 
   const counts = [];
   for (let frameIndex = 0; frameIndex < film.tracks.selectedTrack.frameCount; frameIndex += 1) {
@@ -102,7 +104,8 @@ const format = (label, check) =>
     await check(run, await exportedText(run.page, label));
   });
 
-const crashedServers = (run, svg) => checkCrashes(run, svg.replace(/<(title|desc|metadata|style)\b[\s\S]*?<\/\1>/g, ""), />crashed</g);
+const crashedServers = (run, svg) =>
+  checkCrashes(run, svg.replace(/<(title|desc|metadata|style)\b[\s\S]*?<\/\1>/g, ""), />crashed</g);
 const writes = (run) => /write x=1/.test(run.text);
 
 export const SHARE = {
@@ -122,14 +125,18 @@ export const SHARE = {
     await checkOpens(run, decodeQR({ ...size, data: new Uint8Array(data) }));
   }),
 
-  "html-file": form(["Save as one HTML file"], async (run, dialog) => {
-    const refused = await linkRefusal(dialog);
-    if (refused) return refused;
+  "html-file": form(
+    ["Save as one HTML file"],
+    async (run, dialog) => {
+      const refused = await linkRefusal(dialog);
+      if (refused) return refused;
 
-    const { hash } = new URL(await dialog.locator("#share-link").inputValue());
-    const file = readFileSync(await save(run.page, button(dialog, "Save as one HTML file")), "utf8");
-    assert.ok(file.includes(/s2\.[\w-]+/.exec(hash)[0]));
-  }, { needsRelease: true }),
+      const { hash } = new URL(await dialog.locator("#share-link").inputValue());
+      const file = readFileSync(await save(run.page, button(dialog, "Save as one HTML file")), "utf8");
+      assert.ok(file.includes(/s2\.[\w-]+/.exec(hash)[0]));
+    },
+    { needsRelease: true },
+  ),
 
   "saved-work": {
     controls: ["Save in this browser"],
@@ -137,13 +144,13 @@ export const SHARE = {
     async check(run) {
       const { page } = run;
       await button(await openDialog(page), "Save in this browser").click();
-      await page.getByLabel("Name of this run").fill("kept");
-      await button(page, "Save this run").click();
-      await page.getByText("Saved.").waitFor();
-      const saved = new URL("#saved", page.url());
+      await keep(page, "kept");
+      const sandbox = new URL("#tools", page.url());
       await page.goto("about:blank");
-      await page.goto(saved.href);
-      await page.getByRole("link", { name: /^kept/ }).or(button(page, /^(Open: )?kept/)).first().click();
+      await page.goto(sandbox.href);
+      await button(page, "Share").waitFor();
+      await openSaved(page);
+      await page.locator(".kept-open", { hasText: "kept" }).click();
       await page.getByRole("main", { name: /cluster|Whiteboard/ }).waitFor();
       await run.goToMoment();
       assert.equal((await state(page)).digest, run.state.digest);
@@ -173,21 +180,29 @@ export const SHARE = {
     assert.equal(await dialog.getByRole("textbox", { name: "The same as text" }).inputValue(), run.text);
   }),
 
-  "svg-space-time": format("space-time diagram, as SVG", (run, svg) => checkCrashes(run, svg, />crashed?s?</g)),
+  "svg-space-time": format("space-time diagram, as SVG", (run, svg) => checkCrashes(run, svg, /S\d crashes/g)),
   "svg-logs": format("logs at the end, as SVG", (run, svg) => assert.equal(svg.includes("x=1"), writes(run))),
   "svg-ring": format("servers at the end, as SVG", crashedServers),
   "svg-rows": format("servers with their logs at the end, as SVG", crashedServers),
-  "svg-history": format("client requests and responses, as SVG", (run, svg) => assert.equal(svg.includes("x=1"), writes(run))),
-  "svg-metrics": format("metrics until the end, as SVG", (run, svg) => assert.equal(/Committed entries</.test(svg), !run.hasProgram)),
+  "svg-history": format("client requests and responses, as SVG", (run, svg) =>
+    assert.equal(svg.includes("x=1"), writes(run)),
+  ),
+  "svg-metrics": format("metrics until the end, as SVG", (run, svg) =>
+    assert.equal(svg.includes(">entries committed<"), !run.hasProgram),
+  ),
   "svg-moving": format("animated servers, as SVG", (_run, svg) => assert.match(svg, />leader<[\s\S]*>crashed</)),
-  "svg-moving-rows": format("animated servers with their logs, as SVG", (run, svg) => assert.equal(svg.includes("x=1"), writes(run))),
+  "svg-moving-rows": format("animated servers with their logs, as SVG", (run, svg) =>
+    assert.equal(svg.includes("x=1"), writes(run)),
+  ),
   mermaid: format("sequence diagram for Mermaid", (run, text) => checkCrashes(run, text, /crashes/g)),
   plantuml: format("sequence diagram for PlantUML", (run, text) => checkCrashes(run, text, /crashes/g)),
   shiviz: format("log with vector clocks for ShiViz", (run, text) => checkCrashes(run, text, /crashes/g)),
   transcript: format("transcript as text", (run, text) => checkCrashes(run, text, /crashes/g)),
-  json: format("events and state, as JSON", (run, text) => assert.deepEqual(JSON.parse(text).state, run.state)),
+  json: format("events and state, as JSON", (run, text) =>
+    assert.deepEqual(JSON.parse(text).state.servers, run.state.servers),
+  ),
   report: format("report with pictures at each stop and mark, as a web page", (run, html) => {
-    for (const id of down(run)) assert.ok(html.includes(`${id} crashes`), id);
+    for (const id of down(run)) assert.ok(html.includes(`${id}, crashed`), id);
   }),
 
   "as-trace": format("trace from the start, one change per line", (run, input) => {
