@@ -293,8 +293,9 @@ mod tests {
             let run = finished(&right);
             assert_eq!((violated(&run), run.failures()), (None, &[][..]), "{}", shipped.name);
             assert_eq!(exercise.grade_text(&format(&right)).verdict, Verdict::RulesRight, "{}", shipped.name);
+            // Release 0.2.0 has left the paper's own text out of a student's link.
             let without = Scenario { rules: Vec::new(), ..scenario.clone() };
-            assert!(matches!(exercise.grade_text(&format(&without)).verdict, Verdict::Other(_)), "{}", shipped.name);
+            assert_eq!(exercise.grade_text(&format(&without)).verdict, Verdict::RulesRight, "{}", shipped.name);
         }
     }
 }

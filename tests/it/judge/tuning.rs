@@ -114,7 +114,9 @@ fn each_kind_of_warning_is_judged_and_true() {
     judge.must_be_silent();
     let source = tidy::text("core/explain/src/narration/stalls.rs");
     let of_warnings = source.split_once("pub fn refuses_load").unwrap().0;
-    let all = kinds_in(&[(String::new(), of_warnings.into())]);
+    let mut all = kinds_in(&[(String::new(), of_warnings.into())]);
+    // Only a program gets this warning, which the tests of `raftlab` check.
+    all.retain(|kind| !kind.starts_with("{server} has not applied"));
     assert_eq!(Vec::from_iter(all.difference(&judge.kinds)), [""; 0], "no run has these warnings");
 }
 
