@@ -169,7 +169,7 @@ fn watch_verdict(page: Page) -> Verdict {
     }
 
     let of_run = with_attempt(page, |attempt| verdict_of(attempt, &run)).unwrap_or_default();
-    let is_outdated = says == Text::from(texts::RIGHT) && !of_run.is_right;
+    let is_outdated = says == texts::RIGHT && !of_run.is_right;
     if says.is_empty() || is_outdated { of_run } else { Verdict { says, ..of_run } }
 }
 

@@ -15,7 +15,6 @@ use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::{Expander, NotLoaded, Prose};
-use crate::program;
 use crate::state::app_state::{Model, Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::side_panel::EVENT_LIST;
@@ -27,15 +26,16 @@ const TIME_LIMITS: [u64; 3] = [10, DEFAULT_TIME_LIMIT, 600];
 const DEFAULT_TIME_LIMIT: u64 = 60;
 
 /// The search for a violation, or what takes its place for other servers. `beside` builds a button for the same row.
+/// `show_tests` tests the user's program, unless that runs outside the page.
 #[component]
-pub fn ViolationSearch(beside: fn() -> AnyView) -> impl IntoView {
+pub fn ViolationSearch(beside: fn() -> AnyView, show_tests: Option<fn(Page)>) -> impl IntoView {
     let page = use_page();
     script::reset_when_run_changes(page);
     let has_programs = has_programs(page);
 
     view! {
         <section class="violation-search" aria-label=t(texts::FIND)>
-            <When holds=move || !has_programs.get() fallback=|| view! { <ProgramTests /> }>
+            <When holds=move || !has_programs.get() fallback=move || view! { <ProgramTests show_tests /> }>
                 <SearchForm beside=beside() />
             </When>
         </section>
@@ -44,28 +44,28 @@ pub fn ViolationSearch(beside: fn() -> AnyView) -> impl IntoView {
 
 /// The way to the tests of the user's program, which search with random faults. A recording has none.
 #[component]
-fn ProgramTests() -> impl IntoView {
+fn ProgramTests(show_tests: Option<fn(Page)>) -> impl IntoView {
     let page = use_page();
     let is_live = Memo::new(move |_| page.watch(Playback::has_live_program));
 
     let content = move || {
         if !is_live.get() {
             view! { <ToolRefusal /> }.into_any()
-        } else if program::script::key().is_some() {
-            view! {
-                <p class="tool-refusal">
-                    <Prose words=texts::BY_RAFTLAB />
-                </p>
-            }
-            .into_any()
-        } else {
+        } else if let Some(show_tests) = show_tests {
             view! {
                 <div class="row">
-                    <button class="primary" on:click=move |_| program::script::show_tests(page)>
+                    <button class="primary" on:click=move |_| show_tests(page)>
                         {t(texts::BEGIN)}
                     </button>
                 </div>
                 <p>{t(texts::BY_TESTS)}</p>
+            }
+            .into_any()
+        } else {
+            view! {
+                <p class="tool-refusal">
+                    <Prose words=texts::BY_RAFTLAB />
+                </p>
             }
             .into_any()
         }

@@ -7,8 +7,6 @@ pub mod view;
 pub mod script;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod stored;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod failed_run;
 pub mod text;
 
 use raft_sim_scenario::text::Text;

@@ -56,12 +56,15 @@ pub const fn panel(view: fn() -> AnyView) -> Panel {
     Panel { id: ID, title: texts::RULES, view, open: |_| scroll_to_top(), needs: Some(Command::Rules) }
 }
 
+/// Builds the search for a violation, with another button beside its own.
+pub type SearchView = fn(fn() -> AnyView) -> AnyView;
+
 /// The state of the rules, the search for a violation, and the list of rules.
 #[component]
 pub fn RulesPanel(
-    /// Builds the search for a violation, with another button beside its own. The whiteboard has no search.
+    /// The whiteboard has no search.
     #[prop(optional)]
-    search: Option<fn(fn() -> AnyView) -> AnyView>,
+    search: Option<SearchView>,
 ) -> impl IntoView {
     let page = use_page();
     let off = Memo::new(move |_| page.cluster.with(|cluster| cluster.bugs.clone()));

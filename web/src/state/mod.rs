@@ -51,6 +51,8 @@ mod editing;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod exam;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod failed_run;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod homework;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod layout;
