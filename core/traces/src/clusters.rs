@@ -6,8 +6,8 @@
 //! server continues its earlier state, all servers are new. If one server returns to an earlier term and no other line
 //! explains it, a new cluster may begin there. It certainly does if all servers are in term 0 again, and then in 1.
 //!
-//! A *comeback* is a restart that a trace states. The server may have lost its disk, so its earlier state proves nothing
-//! about a new cluster.
+//! A *comeback* is a restart that a trace states. The server may have lost its disk, so its earlier state proves
+//! nothing about a new cluster.
 //!
 //! A *border* is the index of the first fact of a cluster.
 

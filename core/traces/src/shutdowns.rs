@@ -1,7 +1,7 @@
 //! The time that a server needs to stop.
 //!
-//! A line such as `received signal` only begins a *shutdown*, during which the server can still lead. The shutdown lasts
-//! as long as its lines follow each other closely. All times are microseconds.
+//! A line such as `received signal` only begins a *shutdown*, during which the server can still lead. The shutdown
+//! lasts as long as its lines follow each other closely. All times are microseconds.
 
 use super::LogReader;
 use super::time_stamps::{Moment, SECOND};

@@ -69,20 +69,28 @@ struct Hearsay {
     own_lines: BTreeMap<ServerId, (Moment, Moment)>,
     /// The times of the starts with a term.
     starts: BTreeSet<Moment>,
+    /// The lines that name the winner of the last election that their writer has heard of. No clock is needed for that.
+    results: BTreeSet<u64>,
 }
 
 impl Hearsay {
     fn of(facts: &[Fact], with_terms: &BTreeMap<Term, &Fact>) -> Hearsay {
         let mut named = BTreeSet::new();
         let mut own_lines = BTreeMap::new();
+        let mut results = BTreeSet::new();
+        let mut heard_of: BTreeMap<usize, Term> = BTreeMap::new();
         for fact in facts {
             if fact.basis.is_in_order() {
                 own_lines.entry(fact.server).or_insert((fact.at, fact.at)).1 = fact.at;
             } else if fact.names_leader() {
                 named.insert(fact.server);
+                let start = heard_of.remove(&fact.writer).and_then(|term| with_terms.get(&term));
+                results.extend(start.filter(|start| start.server == fact.server).map(|_| fact.line));
+            } else if let Event::Campaigns(term) = fact.event {
+                heard_of.insert(fact.writer, term);
             }
         }
-        Hearsay { named, own_lines, starts: with_terms.values().map(|start| start.at).collect() }
+        Hearsay { named, own_lines, starts: with_terms.values().map(|start| start.at).collect(), results }
     }
 
     /// Returns false for hearsay that may be about a leadership that the log shows anyway.
@@ -99,6 +107,6 @@ impl Hearsay {
         let may_be_other_name = leader.is_some_and(|leader| {
             (leader.term() > Term(0) || fact.event == Event::Announced) && !self.named.contains(&leader.server)
         });
-        !has_own_log && !precedes_start && !may_be_other_name
+        !has_own_log && !precedes_start && !may_be_other_name && !self.results.contains(&fact.line)
     }
 }

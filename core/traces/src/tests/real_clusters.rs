@@ -489,6 +489,8 @@ fn a_leader_that_stops_leads_until_its_last_line() {
         (stops.into(), "at least 45.009s"),
         ("40.000 Caught: signal=terminated".into(), "at least 10.009s"),
         (format!("{stops}; 06.000 closing; 07.500 shutdown complete"), "at least 42.509s"),
+        ("05.000 Caught: signal=interrupt".into(), "at least 45.009s"),
+        (format!("{stops}; 09.000 closing; 14.000 agent: shutdown complete"), "at least 36.009s"),
         (format!("{stops}; 45.000 Starting"), "at least 45.009s"),
         ("40.000 Gracefully shutting down; 45.000 follower".into(), "at least 5.009s"),
     ] {
@@ -546,5 +548,18 @@ fn a_server_of_nats_is_one_server_whoever_mentions_it_first() {
     ] {
         assert_eq!(leaders(&merged(&[("1.log", &first), ("2.log", &second)])), [leader], "{first}{second}");
         assert_eq!(leaders(&merged(&[("-", &(first + &second))])), [leader], "{second}");
+    }
+}
+
+#[test]
+fn a_follower_of_nats_with_a_wrong_clock_invents_no_leader() {
+    let request = "voteRequest {term:1 lastTerm:0 lastIndex:0 candidate:BbBb reply:}";
+    let wins = nats(&format!(
+        "02 starts b; 29 RAFT [BbBb - _meta_] Sending out {request}; 30 RAFT [BbBb - _meta_] Switching to leader"
+    ));
+    for second in [15, 30, 55] {
+        let hears = format!("{second} RAFT [AaAa - _meta_] Received a {request}; {second} follows b");
+        let follower = nats(&format!("01 starts a; {hears}"));
+        assert_eq!(leaders(&merged(&[("1.log", &follower), ("2.log", &wins)])), ["1 b"], "{second}");
     }
 }
