@@ -48,14 +48,12 @@ pub(crate) fn missing_prerequisite(played: &Played) -> Option<Problem> {
 }
 
 /// Returns true if the action `timeout` cannot make the program start an election, so that no scenario can choose its
-/// leader. It needs the extension of that name, or a timer `election` that starts one the first time that it expires.
+/// leader. It needs the extension of that name or a timer `election`, and must start one at the first such input.
 pub(crate) fn ignores_timeouts(played: &Played) -> bool {
     let mut sets_timer = false;
     for record in &played.records {
         let What::Step { server, input, answer: Some(answer) } = &record.what else { continue };
-        if answer.extensions.timeout {
-            return false;
-        }
+        sets_timer |= answer.extensions.timeout;
 
         let is_timeout = matches!(input, Input::Timer(timer) if &**timer == ELECTION);
         if is_timeout && played.scenario.servers.contains(server) {

@@ -123,6 +123,10 @@ fn a_program_does_not_pass_if_the_tests_cannot_choose_its_leader() {
         assert_eq!(junit.contains("<failure"), code == 1, "{junit}");
     }
 
+    // This program declares the input, and ignores it.
+    let (out, _) = replay("declares", "at 1ms timeout S1\nrestart S1", &program("timeout", "pass"));
+    assert!(out.contains("1 test could not choose a leader"), "{out}");
+
     // This timer has the right name, but only counts ticks.
     let ticks = program("", "a['effects'] = [dict(type='set_timer', timer='election', ms=10)]");
     let (out, _) = replay("ticks", "at 1ms timeout S1\nrestart S1", &ticks);
@@ -165,8 +169,8 @@ fn the_recording_of_a_failure_plays_with_its_wake_ups_and_log_lines() {
 
 #[test]
 fn the_metrics_count_the_commits_of_a_program() {
-    // The run commits an empty entry and two commands. Only a reported log shows the empty entry.
-    for (hidden, commits) in [(&[][..], 3), (&["log", "log_first"], 2)] {
+    // The run commits an empty entry and two commands. The indexes of these show the empty entry, even without a log.
+    for hidden in [&[][..], &["log", "log_first"]] {
         let lines = include_str!("../stored/files/answers.jsonl").lines().map(|line| {
             let mut line: Value = serde_json::from_str(line).expect("JSON");
             if let Some(Value::Object(answer)) = line.get_mut("answer") {
@@ -176,7 +180,7 @@ fn the_metrics_count_the_commits_of_a_program() {
         });
         let played = recording::read(&lines.collect::<Vec<_>>().join("\n")).expect("a recording");
         let (run, _) = Run::played(played.scenario, 10_000);
-        assert_eq!((Measure::Committed.of(run.world()), run.world().committed().0), (Some(commits), 3));
+        assert_eq!((Measure::Committed.of(run.world()), run.world().committed().0), (Some(3), 3));
     }
 }
 

@@ -2,6 +2,7 @@
 
 use raft_core::Time;
 
+use crate::metrics::Report;
 use crate::world::World;
 
 /// A number of a run.
@@ -72,12 +73,15 @@ impl Measure {
         let metrics = world.metrics();
         let now = world.now();
         let commits = metrics.commits();
+        // A program shows the commit of an empty entry only with the next command, so that entry has no latency.
+        let applied = || Report::of(world).series.iter().map(|column| u64::from(column.committed)).sum();
+        let entries = || if world.has_programs() { applied() } else { commits.count() };
 
         match self {
             Measure::CommitHalf => commits.quantile_if_any(500),
             Measure::CommitMost => commits.quantile_if_any(990),
-            Measure::Rate => Some(commits.count() * Time::seconds(1).0 / now.since(metrics.since()).0.max(1)),
-            Measure::Committed => Some(commits.count()),
+            Measure::Rate => Some(entries() * Time::seconds(1).0 / now.since(metrics.since()).0.max(1)),
+            Measure::Committed => Some(entries()),
             Measure::HeartbeatMost => metrics.heartbeat_ways().quantile_if_any(990),
             Measure::Missed => Some(metrics.missed_heartbeats(now)),
             Measure::Campaigns => Some(metrics.campaigns()),
