@@ -50,6 +50,9 @@ pub enum Verdict {
     Solved(Time),
     /// The rules that the reader has written give the paper's answers.
     RulesRight,
+    /// The run has no line for a rule that the reader must write, so it has the paper's. Release 0.2.0 has written an
+    /// answer in the paper's own words this way.
+    RulesLeftOut,
     /// A rule that the reader has written gives other answers than the paper's.
     RuleWrong {
         /// The rule, as the reader has written it.
@@ -203,7 +206,11 @@ impl Exercise {
         if let Some(verdict) = self.refused_action(solution, lines).or_else(|| self.wrong_rule(solution)) {
             return verdict;
         }
-        if self.scenario.goals.is_empty() { Verdict::RulesRight } else { self.play(solution) }
+        if !self.scenario.goals.is_empty() {
+            return self.play(solution);
+        }
+        let has_lines = self.scenario.rules_to_write.iter().all(|rule| solution.edited_rule(*rule).is_some());
+        if has_lines { Verdict::RulesRight } else { Verdict::RulesLeftOut }
     }
 
     /// Compares the rules that the reader must write with the paper's.
@@ -394,13 +401,13 @@ impl Verdict {
 
     /// Returns true if the goal is reached.
     pub fn is_solved(&self) -> bool {
-        matches!(self, Verdict::Solved(_) | Verdict::RulesRight)
+        matches!(self, Verdict::Solved(_) | Verdict::RulesRight | Verdict::RulesLeftOut)
     }
 
     /// Returns the verdict's name in machine-readable output.
     pub fn word(&self) -> &'static str {
         match self {
-            Verdict::Solved(_) | Verdict::RulesRight => "solved",
+            Verdict::Solved(_) | Verdict::RulesRight | Verdict::RulesLeftOut => "solved",
             Verdict::Unreadable(_) => "unreadable",
             Verdict::Elsewhere | Verdict::Other(_) => "other-run",
             Verdict::Forbidden { .. } => "forbidden",
@@ -417,6 +424,7 @@ impl fmt::Display for Verdict {
         match self {
             Verdict::Solved(at) => write!(f, "at {at}"),
             Verdict::RulesRight => f.write_str("the rule gives the paper's answers"),
+            Verdict::RulesLeftOut => f.write_str("the link has no line for the rule, so it uses the paper's"),
             Verdict::RuleWrong { rule, why } => write!(f, "`{rule}`: {why}"),
             Verdict::Unreadable(error) => error.fmt(f),
             Verdict::Elsewhere => f.write_str("the link contains no solution: share the run after your own steps"),

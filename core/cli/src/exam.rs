@@ -11,6 +11,7 @@ use raft_sim_classroom::possible_logs::exam::{
     AnswerField, Edition, Exam, Level, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS, Misconception, OwnQuestion,
     Question, QuestionKind, Sheet, letter,
 };
+use raft_sim_engine::share_link::route::{Overlay, Route};
 use serde_json::{Value, json};
 
 use crate::convert::base_url;
@@ -82,11 +83,19 @@ enum ExamFormat {
     Moodle,
 }
 
+/// Returns the link to an exam in an argument, also behind a mail filter.
+pub fn exam_link(text: &str) -> Option<String> {
+    if let Overlay::Exam(link) = Route::parse(text).ok()?.overlay? { Some(link) } else { None }
+}
+
 impl WriteExam {
     /// Prints the exam in one format.
     pub fn run(self, out: &mut Output) -> Outcome {
         let exam = match &self.link {
-            Some(link) => Exam::read(link).map_err(|error| format!("link: {error}"))?,
+            Some(text) => {
+                let link = exam_link(text).unwrap_or_else(|| text.clone());
+                Exam::read(&link).map_err(|error| format!("link: {error}"))?
+            }
             None => self.exam(self.seed()?)?,
         };
         let sheet = exam.sheet(self.sheet.unwrap_or(COMMON_SHEET));

@@ -13,11 +13,11 @@ use raft_sim_classroom::class_list::steps::finish;
 use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Header, Latest, Obstacle, Results};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::possible_logs::exam::Exam;
-use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::document::DocumentKind;
 
 use crate::document::OpenDocument;
+use crate::exam::exam_link;
 use crate::input::Loaded;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
@@ -96,7 +96,7 @@ impl Grade {
     }
 
     fn assignment(&self) -> Result<Assignment, String> {
-        if let Ok(Route { overlay: Some(Overlay::Exam(link)), .. }) = Route::parse(&self.exercise) {
+        if let Some(link) = exam_link(&self.exercise) {
             return Exam::read(&link).map(Assignment::Exam).map_err(|error| format!("link: {error}"));
         }
         if let Some(homework) = homework::read(&self.exercise)? {

@@ -4,7 +4,8 @@
 //! URLs come from the hyperlinks of an XLSX sheet, from `HYPERLINK` formulas, and from the XML of an OpenDocument file.
 //!
 //! A file of 2 KB can have a cell in the last row and column, and calamine's ranges take memory for all the empty cells
-//! before it. So XLSX and XLSB are read cell by cell, and the area of the other formats is limited before they are read.
+//! before it. So XLSX and XLSB are read cell by cell, and the area of the other formats is limited before they are
+//! read.
 
 mod open_document;
 mod sheet;

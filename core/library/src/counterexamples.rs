@@ -295,7 +295,7 @@ mod tests {
             assert_eq!(exercise.grade_text(&format(&right)).verdict, Verdict::RulesRight, "{}", shipped.name);
             // Release 0.2.0 has left the paper's own text out of a student's link.
             let without = Scenario { rules: Vec::new(), ..scenario.clone() };
-            assert_eq!(exercise.grade_text(&format(&without)).verdict, Verdict::RulesRight, "{}", shipped.name);
+            assert_eq!(exercise.grade_text(&format(&without)).verdict, Verdict::RulesLeftOut, "{}", shipped.name);
         }
     }
 }

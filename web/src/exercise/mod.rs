@@ -159,7 +159,7 @@ impl Attempt {
     fn outcome(&self) -> Option<Standing> {
         Some(match &self.verdict {
             Verdict::Solved(at) => Standing::Reached(texts::reached(*at)),
-            Verdict::RulesRight => Standing::Reached(texts::rules_right(&self.written_rules())),
+            Verdict::RulesRight | Verdict::RulesLeftOut => Standing::Reached(texts::rules_right(&self.written_rules())),
             Verdict::OverBudget { action, allowed, .. } => Standing::Beyond(texts::over(action, allowed)),
             Verdict::Forbidden { action, .. } => Standing::Beyond(texts::forbidden(action)),
             // A run has the header of its own exercise, so it can only lack a rule that the reader has yet to write.
@@ -178,7 +178,11 @@ impl Attempt {
     pub fn right_rules(&self) -> Option<Text> {
         let is_past_rules = matches!(
             self.verdict,
-            Verdict::RulesRight | Verdict::Solved(_) | Verdict::NotReached { .. } | Verdict::TooLong
+            Verdict::RulesRight
+                | Verdict::RulesLeftOut
+                | Verdict::Solved(_)
+                | Verdict::NotReached { .. }
+                | Verdict::TooLong
         );
         is_past_rules.then(|| texts::rules_right(&self.written_rules()))
     }

@@ -204,6 +204,14 @@ impl Content {
 
         let is_named_table = origin.has_extension("csv") || origin.has_extension("tsv");
         if origin.given != Given::Alone && !is_named_table {
+            // A spreadsheet saves a whole class as such a text, and one row would hide all but its best student.
+            let is_row = |line: &&str| line.trim().contains('\t') && !Solution::all_in(line).is_empty();
+            if text.lines().filter(is_row).nth(1).is_some() {
+                return Content::Unreadable(text!(
+                    "it is a table with several links: if it lists students, end its name with .tsv"
+                ));
+            }
+
             let solutions = Solution::all_in(&text);
             return if solutions.is_empty() { Content::without_link() } else { Content::Single(solutions) };
         }

@@ -215,6 +215,17 @@ fn only_the_instructor_says_whether_a_subfolder_is_another_student() {
 }
 
 #[test]
+fn a_class_in_a_text_file_among_others_is_not_one_student() {
+    let list = Links::new().fill("Name\tLink\nAda\t{win}\nBen\t{loss}\n");
+    let summary_of = |path: &str| {
+        let parts = [part(Origin { path: path.into(), given: Given::InFolder }, &list, None)];
+        summary(&graded(EXERCISE, &parts, None).expect("results"))
+    };
+    assert_eq!(summary_of("class.txt"), "class.txt: unreadable");
+    assert_eq!(summary_of("class.tsv"), "Ada: solved | Ben: not-reached");
+}
+
+#[test]
 fn a_file_in_a_folder_is_one_row_unless_it_is_a_table() {
     let links = Links::new();
     let file = |path: &str, text: &str, damage: Option<&'static str>| {

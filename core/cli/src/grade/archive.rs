@@ -37,7 +37,8 @@ fn skip_hidden(name: &str, path: &str) -> bool {
     is_hidden || is_of_system
 }
 
-/// Lists the files in and below a folder in the order of their names, each with its relative path.
+/// Lists the files in and below a folder in the order of their names, each with its relative path. A folder
+/// without files is listed itself, because it can be all that a student has handed in.
 pub fn list_folder(folder: &Path) -> io::Result<Vec<(String, PathBuf)>> {
     let mut entries = folder.read_dir()?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
@@ -51,7 +52,11 @@ pub fn list_folder(folder: &Path) -> io::Result<Vec<(String, PathBuf)>> {
         }
 
         if path.is_dir() {
-            files.extend(list_folder(&path)?.into_iter().map(|(inner, path)| (format!("{name}/{inner}"), path)));
+            let inner = list_folder(&path)?;
+            if inner.is_empty() {
+                files.push((format!("{name}/"), path));
+            }
+            files.extend(inner.into_iter().map(|(inner, path)| (format!("{name}/{inner}"), path)));
         } else {
             files.push((name, path));
         }
@@ -61,6 +66,9 @@ pub fn list_folder(folder: &Path) -> io::Result<Vec<(String, PathBuf)>> {
 
 /// Reads a file on the disk.
 pub fn read(path: &Path) -> Result<Vec<u8>, String> {
+    if path.is_dir() {
+        return Err("the folder has no files".into());
+    }
     let is_too_long = path.metadata().is_ok_and(|metadata| metadata.len() > MAX_BYTES as u64);
     if is_too_long && extension(path) == "zip" {
         return Err(format!("more than {MAX_MIB} MiB: {UNPACK}"));

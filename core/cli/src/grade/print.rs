@@ -119,7 +119,8 @@ pub fn text(results: &Results, header: Header, out: &mut Output) -> io::Result<(
     print_misconceptions(results, out)
 }
 
-/// Says which rows were the header, which links were graded, and whether rows were joined; `None` if the input has no columns.
+/// Says which rows were the header, which links were graded, and whether rows were joined; `None` if the input has no
+/// columns.
 pub fn reading(results: &Results, header: Header) -> Option<String> {
     let headings = results.list().headings();
     if headings.is_empty() {

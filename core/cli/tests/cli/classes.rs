@@ -189,6 +189,14 @@ fn each_file_of_a_folder_or_a_zip_file_has_one_row_until_its_folder_joins_them()
 }
 
 #[test]
+fn a_student_with_an_empty_folder_has_a_row() {
+    let [right, _] = links();
+    let folder = Folder::new("empty", &[("all/Ada/x.txt", right.as_bytes()), ("all/Ben/.DS_Store", b"")]);
+    let rows = folder.grade(&["all", "--by", "folder"]).0;
+    assert_eq!(rows, "solved Ada, unreadable Ben: cannot read Ben/: the folder has no files");
+}
+
+#[test]
 fn equal_names_in_two_folders_join_nothing() {
     let [right, wrong] = links();
     let folder = Folder::new("groups", &[("A/Lee/x.txt", right.as_bytes()), ("B/Lee/x.txt", wrong.as_bytes())]);

@@ -122,6 +122,9 @@ fn each_exam_without_a_seed_is_a_new_one_and_prints_the_command_for_its_key() {
         let (_, sheet) = made.out.lines().next().and_then(|title| title.split_once(", ")).expect("a title");
         assert!(key.starts_with(&format!("Key, {sheet} of ")), "{key}");
         assert_eq!(raftlab(&["exam", &format!("https://example.org/{}", command[1])], "").out, made.out);
+        let escaped = command[1].replace('#', "%23").replace('=', "%3D");
+        let filtered = format!("https://filter.example/?url=https%3A%2F%2Fexample.org%2F{escaped}&data=1");
+        assert_eq!(raftlab(&["exam", &filtered], "").out, made.out);
     }
 
     for (options, hint) in [

@@ -1,6 +1,6 @@
-//! Three real servers of etcd on 127.0.0.1 lose their leader in five ways. The test notes when it causes each fault, and
-//! measures the time without a leader by asking the servers. It compares both with what `raftlab trace` reads from their
-//! logs: as files, and pasted in a row.
+//! Three real servers of etcd on 127.0.0.1 lose their leader in five ways. The test notes when it causes each fault,
+//! and measures the time without a leader by asking the servers. It compares both with what `raftlab trace` reads from
+//! their logs: as files, and pasted in a row.
 //!
 //! A busy machine or a split vote can add a second fault, or spoil the measurement. Such a fault is repeated. The test
 //! decides this before `raftlab` runs, so a wrong answer never gets a second try.
@@ -346,8 +346,8 @@ fn rows(report: &Value) -> Vec<[&Value; 7]> {
     terms.iter().map(|reign| fields.map(|field| &reign[field])).collect()
 }
 
-/// Returns true if a row of the table ends with its fault. Only a leader that hangs leaves no line at that time, and its
-/// row can last until the election.
+/// Returns true if a row of the table ends with its fault. Only a leader that hangs leaves no line at that time, and
+/// its row can last until the election.
 fn ends_in_time(reign: &Value, outage: &Outage) -> bool {
     let (_, time) = reign["to"].as_str().and_then(|to| to.split_once(' ')).expect("a date and a time");
     let end = time.split(':').fold(0.0, |sum, part| 60.0 * sum + part.parse::<f64>().expect("a number"));
