@@ -5,7 +5,7 @@
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{AppendRefusal, Confirmed, NoChange, NotYet, Note, Position, VoteRefusal};
+use raft_core::{AppendRefusal, Confirmed, NoChange, NotYet, Note, Position, StepDown, VoteRefusal};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::bugs::Bug;
@@ -137,7 +137,8 @@ fn applied_rules(note: &Note) -> &'static [&'static str] {
         Note::RefusesVote { reason, .. } | Note::HearsRefusal { reason, .. } | Note::WouldNotVote { reason, .. } => {
             rules_of_refusal(reason)
         }
-        Note::CountsVote { .. } => &["counts-vote"],
+        Note::CountsVote { .. } => &["majority", "counts-vote"],
+        Note::CountsPreVote { .. } | Note::StepsDown { reason: StepDown::LostQuorum { .. }, .. } => &["majority"],
         Note::Leads { .. } => &["majority", "counts-vote", "election-config"],
         Note::CountsJointVote { .. }
         | Note::CountsJointCopies { .. }
@@ -188,6 +189,15 @@ mod tests {
         let mut run = Run::new(Arc::new(scenario.clone()), &mut trace);
         run.finish(10_000, &mut trace);
         trace.drain().filter_map(|record| own_rule(&record, &scenario)).map(|text| text.to_string()).collect()
+    }
+
+    #[test]
+    fn each_count_of_votes_names_an_edited_majority() {
+        // Neither candidate wins, so only their counts apply the rule.
+        for header in ["", "set pre-vote on\n"] {
+            let own = named(&format!("rule majority = voters + 1\n{header}"));
+            assert!(own.iter().any(|why| why.contains("majority = voters + 1")), "{header}: {own:?}");
+        }
     }
 
     #[test]

@@ -64,7 +64,12 @@ pub fn history(excerpt: &Excerpt) -> String {
     canvas.text((axis.right(), AXIS_Y), SOFT, RIGHT_ALIGNED, &canvas::clock(excerpt.to));
 
     if rows.is_empty() {
-        let remark = excerpt.say(text!("Clients sent no requests."));
+        let mut calls = excerpt.world().clients().iter().flat_map(|client| client.latest(usize::MAX));
+        let remark = excerpt.say(if calls.any(|call| !is_filler(&call.operation)) {
+            text!("All requests had ended before this part of the run.")
+        } else {
+            text!("Clients sent no requests.")
+        });
         canvas.text((TEXT_LEFT, ROWS_TOP + BASELINE_IN_ROW), SOFT, "", &remark);
     }
     for (row, index) in rows.iter().zip(0..) {
