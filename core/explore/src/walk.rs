@@ -17,7 +17,7 @@ use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::budget::{Budget, Fault};
-use raft_sim_scenario::{Action, Network, Protocol, Reads, Select, Which, Who};
+use raft_sim_scenario::{Action, Heal, Network, Protocol, Reads, Select, Which, Who};
 
 use super::aims::{Aim, wait_before};
 use super::draw;
@@ -116,7 +116,11 @@ impl<'a> Walk<'a> {
             }
             31..=34 => self.request(world),
             35 => self.at_random_server(world, Server::is_up, Action::Crash),
-            36..=37 => self.at_random_server(world, |server| !server.is_up(), Action::Restart),
+            36..=37 => {
+                // The run from which the walk starts can have cut links.
+                let heal = || (!world.network().cuts.is_empty()).then_some(Action::Heal(Heal::All));
+                self.at_random_server(world, |server| !server.is_up(), Action::Restart).or_else(heal)
+            }
             38 => self.message(world, Action::Drop),
             39..=40 => self.message(world, Action::Duplicate),
             41 if self.chance.once_in(3) => self.pause_or_resume(world),

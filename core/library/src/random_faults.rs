@@ -103,7 +103,7 @@ impl RandomFaults {
         }
 
         if let Phase::Repaired(commit) = self.phase
-            && world.checker().committed() > commit
+            && world.committed() > commit
         {
             self.survived += 1;
             self.phase = Phase::Healthy;
@@ -141,7 +141,7 @@ impl RandomFaults {
         }
 
         let repair = self.phase.repair_in(run.world());
-        self.phase = Phase::Repaired(run.world().checker().committed());
+        self.phase = Phase::Repaired(run.world().committed());
         repair
     }
 

@@ -136,6 +136,7 @@ pub fn SandboxStops() -> impl IntoView {
 fn RulesButton() -> impl IntoView {
     let page = use_page();
     let words = move || match page.cluster.with(|cluster| cluster.bugs.len() + cluster.rules.len()) {
+        0 if page.watch(|playback| playback.world().has_programs()) => text!("Your Raft"),
         0 => text!("Correct Raft"),
         count => text!("Broken rules: {count}", count),
     };

@@ -1,6 +1,7 @@
 //! The switch "Auto | By hand".
 
 use leptos::prelude::*;
+use raft_sim_scenario::text;
 
 use crate::dom::icons::HandIcon;
 use crate::state::activity::Layout;
@@ -8,14 +9,22 @@ use crate::state::app_state::use_page;
 use crate::state::open_run::Servers;
 use crate::text::language::t;
 
-/// The switch. The recorded log of a real cluster has none, because no move could change it.
+/// The switch. With a recording, it only says why it is disabled.
 #[component]
 pub fn ModeSwitch() -> impl IntoView {
     let page = use_page();
     let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
 
+    let is_recording = move || page.watch(|playback| playback.servers() == Servers::Recording);
+
     let switch = move |_| {
-        if is_by_hand { page.go_auto() } else { page.go_by_hand() }
+        if is_by_hand {
+            page.go_auto();
+        } else if untrack(is_recording) {
+            page.refuse(text!("a recording has no answers to moves by hand"));
+        } else {
+            page.go_by_hand();
+        }
     };
 
     view! {
@@ -26,7 +35,7 @@ pub fn ModeSwitch() -> impl IntoView {
             aria-checked=is_by_hand.to_string()
             aria-label=t("By hand")
             title=t("By hand, the clock stops and you deliver each message")
-            hidden=move || page.watch(|playback| playback.servers() == Servers::Recording)
+            aria-disabled=move || is_recording().to_string()
             on:click=switch
         >
             <span>{t("Auto")}</span>

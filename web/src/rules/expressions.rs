@@ -22,8 +22,8 @@ pub fn parse(rule: Rule, text: &str) -> Result<EditedRule, Text> {
     EditedRule::typed(rule, text).map_err(|error| error.text())
 }
 
-/// Returns the edited rules of a run after one more edit. A rule that is the paper's again leaves the list, unless it is the
-/// answer to an exercise.
+/// Returns the edited rules of a run after one more edit. A rule that is the paper's again leaves the list, unless it
+/// is the answer to an exercise.
 pub fn with_edit(run: &Scenario, new: EditedRule) -> Vec<EditedRule> {
     let mut all: Vec<EditedRule> = run.rules.iter().filter(|old| old.rule != new.rule).cloned().collect();
     if new != new.rule.paper() || run.rules_to_write.contains(&new.rule) {

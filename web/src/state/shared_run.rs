@@ -12,6 +12,7 @@ pub enum Shared {
     Solution(Text),
     /// The run does not solve it, for this reason.
     Unsolved(Text),
-    /// The run only shows how the reader's rule fails. The route has the exercise with that rule, and gets this verdict.
+    /// The run only shows how the reader's rule fails. The route has the exercise with that rule, and gets this
+    /// verdict.
     Counterexample(Box<Route>, Text),
 }

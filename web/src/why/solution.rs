@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use raft_sim_engine::world::built_in::{BuiltIn, OfProgram};
 use raft_sim_explain::narration;
 use raft_sim_explain::why::{Found, Goal, ProgramSearch, Search, Step};
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
@@ -19,6 +20,8 @@ use crate::state::comparison::{SideRun, SideRuns};
 use crate::state::playback::Playback;
 use crate::text::common;
 
+/// The real time between two looks at an unfinished wait.
+const SEEK_POLL_MILLIS: u64 = 50;
 /// The real time between two steps.
 const STEP_INTERVAL_MILLIS: u64 = 450;
 
@@ -35,6 +38,9 @@ pub fn start_search(page: Page) {
 
     match search {
         Ok(mut search) => SEARCH.start(move || search_slice(page, &reply, &mut search)),
+        Err(OfProgram) if page.world(|world| world.problem().is_some()) => {
+            show_failure(page, text!("The program has failed, so the run ends here."));
+        }
         Err(OfProgram) if page.read(Playback::has_live_program) => {
             ask_program(page, reply, page.read(|playback| ProgramSearch::new(goal, playback.run())));
         }
@@ -156,6 +162,10 @@ fn resume_steps(page: Page, steps_done: usize, version: u64) {
 /// Asks the same question again, to see if the steps have changed its answer.
 fn finish(page: Page, has_run_all_steps: bool) {
     let Some(old_reply) = inquiry::reply(page) else { return };
+    // The last wait ends only when a program has answered.
+    if has_run_all_steps && page.read(Playback::is_seeking) {
+        return scheduler::later(SEEK_POLL_MILLIS, move || finish(page, true));
+    }
     if has_run_all_steps {
         // This processes the remaining events of the instant.
         page.seek(page.now());

@@ -281,8 +281,8 @@ impl Writes {
         }
     }
 
-    /// Records the commit of an entry. Returns its latency if it is a write of the load, and so has a serial number, and
-    /// if no leader has committed it before.
+    /// Records the commit of an entry. Returns its latency if it is a write of the load, and so has a serial number,
+    /// and if no leader has committed it before.
     pub(super) fn commit(&mut self, now: Time, entry: Position, serial: Option<u64>) -> Option<Time> {
         self.last_committed = entry;
         let serial = serial?;

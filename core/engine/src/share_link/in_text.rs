@@ -81,7 +81,8 @@ fn end_of_word(text: &str, start: usize) -> usize {
     text[start..].find(ends_word).map_or(text.len(), |length| start + length)
 }
 
-/// Returns the link in a word. A bare link has no `#`, and one that is cut may lack its form, so these stay as they are.
+/// Returns the link in a word. A bare link has no `#`, and one that is cut may lack its form, so these stay as they
+/// are.
 fn unwrapped(word: &str) -> String {
     plain_link(word).unwrap_or_else(|| word.into())
 }

@@ -1,8 +1,8 @@
-//! The CSS of an animation. Elements with equal keyframes share one `@keyframes` rule, named `kTAG0`, `kTAG1` and so on.
-//! The class `mTAG` plays a rule smoothly, and `sTAG` in steps.
+//! The CSS of an animation. Elements with equal keyframes share one `@keyframes` rule, named `kTAG0`, `kTAG1` and so
+//! on. The class `mTAG` plays a rule smoothly, and `sTAG` in steps.
 //!
-//! The rules of an SVG apply to the whole web page into which it is pasted. So each name has the *tag* of its animation,
-//! which is a digest of its content.
+//! The rules of an SVG apply to the whole web page into which it is pasted. So each name has the *tag* of its
+//! animation, which is a digest of its content.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
