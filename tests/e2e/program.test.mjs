@@ -98,6 +98,28 @@ test("after the run of a failed test, the program gets a new cluster", { timeout
   await button(page, /^Library.*Your Raft/).waitFor({ timeout: 60_000 });
 });
 
+test("a run ends at an exception of the program", { timeout: 120_000 }, async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel"] });
+  await write(page, RAFT.replace("function startElection(state) {", '$&\n  throw new Error("no election");'));
+  await button(page, "Run on the servers").click();
+  await page.locator("#stop-says").getByText(/no election/).waitFor({ timeout: 60_000 });
+  assert.equal(await page.getByRole("main").getByRole("button", { name: "Continue" }).count(), 0);
+
+  const { t: end } = await state(page);
+  await button(page, /^Play$/).click();
+  await page.locator("#stop-says").getByText(/no election/).waitFor();
+  assert.deepEqual(await state(page).then(({ t, playing }) => [t, playing]), [end, false]);
+});
+
+test("the template's failed run opens at its possible cause", { timeout: 120_000 }, async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel"] });
+  await write(page);
+  const { says } = await showFailure(page);
+  await page.locator("#stop-says").getByText(/^A possible cause/).waitFor();
+  const [, time] = /A possible cause: at ([\d.]+)ms/.exec(says) ?? assert.fail(says);
+  assert.equal((await state(page)).t, Math.round(time * 1_000));
+});
+
 test("a new cluster replaces a run that no program can play, says why, and leads back to it", { timeout: 120_000 }, async (t) => {
   const page = await openPage(t, { hash: "#trial=batch", stored: ["tools", "panel"], reducedMotion: "reduce" });
   await write(page);

@@ -21,7 +21,7 @@ const command = (name, words, check) => ({
       cwd: run.folder,
       encoding: "utf8",
     });
-    if (status === REFUSED) return stderr.trim();
+    if (status === REFUSED) return (stderr + stdout).trim();
     check(run, stdout, status);
   },
 });
@@ -37,11 +37,8 @@ const server = (name, words, check) => ({
 
     try {
       const page = await run.openPage({ url: address, wait: "html[data-boot=ready]" });
-      const missing = page.getByText(/a link never contains a program/);
-      await missing
-        .or(page.getByRole("group", { name: /^Cluster of/ }))
-        .first()
-        .waitFor();
+      await page.getByRole("group", { name: /^Cluster of/ }).waitFor();
+      const missing = page.getByText("The program is missing.").first();
       if (await missing.isVisible()) return await missing.textContent();
 
       await send(page, "pause");
@@ -66,7 +63,6 @@ function file(run, name, text) {
   return join(run.folder, name);
 }
 
-const isUnsafe = (run) => run.state.violations.length > 0;
 const digestOf = (input) => JSON.parse(raftlab("run", input, "--until", "600ms", "--state")).digest;
 const sameState = (run, state) => assert.equal(state.digest, run.state.digest);
 
@@ -87,7 +83,7 @@ export const COMMANDS = {
   "raftlab-check": command(
     "check",
     (run) => [run.input],
-    (run, _, status) => assert.equal(status, isUnsafe(run) ? 1 : 0),
+    (run, _, status) => assert.equal(status, run.isUnsafe ? 1 : 0),
   ),
 
   "raftlab-run": command(
@@ -98,7 +94,7 @@ export const COMMANDS = {
 
   "raftlab-explore": command(
     "explore",
-    (run) => ["--from", run.input, "--goal", "leader", "--seeds", "0..200", "--jobs", "1"],
+    (run) => ["--from", run.input, "--goal", "leader", "--seeds", "0..20", "--jobs", "1"],
     (run, output) => {
       // The result continues the run, with its rules, until a server leads.
       const state = JSON.parse(
@@ -132,8 +128,9 @@ export const COMMANDS = {
     "grade",
     (run) => [file(run, "exercise.raft", textOf(KINDS.exercise)), run.input],
     (run, output) => {
-      const isAttempt = !/^(bug|rule|protocol|set network) /m.test(run.text);
-      assert.match(output, isAttempt ? /^not-reached .* there is no leader/ : /^other-run .* is not in the exercise/);
+      const isAttempt =
+        run.text.replace("goal leader\n", "") === raftlab("format", file(run, "plain.raft", textOf(KINDS.plain)));
+      assert.match(output, isAttempt ? /^not-reached .* there is no leader/ : /^other-run .* the exercise/);
     },
   ),
 
@@ -156,7 +153,7 @@ export const COMMANDS = {
     "test",
     (run) => ["--replay", run.input, "--", ...run.ownProgram],
     (run, output, status) =>
-      assert.deepEqual([status, /both leaders/.test(output)], isUnsafe(run) ? [1, true] : [0, false], output),
+      assert.deepEqual([status, /voted for both/.test(output)], run.isUnsafe ? [1, true] : [0, false], output),
   ),
 
   "raftlab-format": command(

@@ -16,6 +16,8 @@ export const MOMENT = 600_000;
 const FAULTS = "at 400ms crash S1\npartition S2 | S3\nat 600ms note The end.\n";
 const ONE_LEADER = `at 0ms timeout S1\nat 200ms write x=1\n${FAULTS}`;
 const TWO_CANDIDATES = `at 0ms timeout S1\ntimeout S2\ncut S1-S2\nat 400ms crash S1\ncrash S2\nat 600ms note The end.\n`;
+const TWO_SUCCESSORS =
+  "at 0ms timeout S1\nat 200ms write x=1\nat 500ms crash S1\nat 590ms timeout S2\ntimeout S3\nat 600ms note The end.\n";
 const DRAWN = `drawn\nset network manual\nat 0ms timeout S1\nsettle\nwrite x=1\nsettle\nstop S1 leads.\n${FAULTS}`;
 
 export const KINDS = {
@@ -26,7 +28,7 @@ export const KINDS = {
   rule: { lines: `rule majority = voters / 2 + 2\n${ONE_LEADER}` },
   violated: { lines: `bug double-vote\n${TWO_CANDIDATES}` },
   correct: { lines: ONE_LEADER, code: RAFT },
-  broken: { lines: TWO_CANDIDATES, code: changed(["&& isFree ", ""]) },
+  broken: { lines: TWO_SUCCESSORS, code: changed(["&& isFree ", ""]) },
   recorded: { lines: "", isRecording: true },
 };
 
@@ -121,6 +123,7 @@ export async function openKind(name, openPage, folder) {
     /** What a user passes to `raftlab`: the link, or the file of the recording. */
     input: recording ?? link,
     majority: name === "rule" ? 3 : 2,
+    isUnsafe: name === "violated" || name === "broken",
     hasProgram: Boolean(kind.code || recording),
     isRecording: Boolean(recording),
     /** The commands of a correct program, and of the one that plays this run. */

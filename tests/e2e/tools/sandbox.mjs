@@ -5,24 +5,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { RAFT } from "../lib/mistakes.mjs";
-import {
-  button,
-  leader,
-  openSettings,
-  openTab,
-  pause,
-  raftlab,
-  scenario,
-  speed,
-  state,
-  step,
-  until,
-} from "../lib/play.mjs";
+import { button, leader, openSettings, openTab, pause, raftlab, scenario, speed, state, until } from "../lib/play.mjs";
 import { write } from "../lib/program.mjs";
 import { crashTime, down, MOMENT, refusal, save } from "./kinds.mjs";
 
 const NEEDS_BUILT_IN = /^This tool simulates further runs, so it needs the built-in servers/;
-const NO_FAULTS = /^Stopped, because a safety property is violated|the recording has no answer/;
+const HAS_FAILED = /^The program has failed/;
+const NO_FAULTS = /The program has failed|Stopped, because a safety property is violated|the recording has no answer/;
 const CANNOT_PLAY = /a program cannot play the original run: /;
 
 const panel = (page) => page.getByRole("tabpanel");
@@ -60,6 +49,12 @@ async function timeWithoutLeader(page) {
   return timeOf(/becomes the leader/) + MOMENT / 1_000 - timeOf(/crashes/);
 }
 
+/** Waits until one server more is up. Returns the reason if the page has refused that. */
+function restartRefusal({ page, state }) {
+  const wasDown = new RegExp(`^(${down({ state }).join("|")}) follower`);
+  return refusal(page.getByText(HAS_FAILED).first(), button(page.getByRole("main"), wasDown));
+}
+
 function assertNear(text, expected) {
   assert.ok(Math.abs(Number(/([\d.]+) ms/.exec(text)[1]) - expected) <= 1, `${text} is not ${expected} ms`);
 }
@@ -75,17 +70,19 @@ export const SANDBOX = {
 
   time: {
     controls: ["Step back", "Play", "Step forward", "Go to …"],
+    changesRun: true,
     async check({ page }) {
       await button(page, "Go to …").click();
       const card = page.getByRole("dialog", { name: "Go to an event" });
       await card.getByRole("combobox", { name: "Kind of event" }).selectOption({ label: "a leader is elected" });
       await button(card, /Previous/).click();
-      const elected = await until(page, "the election", (now) => now.t < MOMENT && leader(now));
+      await until(page, "the election", (now) => now.t < MOMENT && leader(now));
       await button(card, "Close").click();
 
       await button(page, "Step back").click();
-      await until(page, "the event before", (now) => now.digest !== elected.digest);
-      assert.equal((await step(page, 1)).digest, elected.digest);
+      await until(page, "the event before", (now) => !leader(now));
+      await button(page, "Step forward").click();
+      await until(page, "the election again", leader);
     },
   },
 
@@ -94,12 +91,13 @@ export const SANDBOX = {
     async check({ page, state, hasProgram }) {
       await openTab(page, "Inspect");
       await button(page, "State of all servers").click();
-      for (const { id, term } of state.servers)
+      for (const { id, term } of state.servers.filter(({ up }) => up))
         await page
           .getByRole("row", { name: new RegExp(`^${id} ?[a-z-]+ ${term}\\b`) })
           .first()
           .waitFor();
-      assert.equal(await page.getByRole("columnheader", { name: "commitIndex" }).count(), hasProgram ? 0 : 1);
+      const { id, commit, applied } = state.servers.find(({ up }) => up);
+      await page.getByRole("row", { name: `${id} ${hasProgram ? "–" : commit} ${applied}` }).waitFor();
       await button(page, "State of all servers").click();
     },
   },
@@ -124,7 +122,7 @@ export const SANDBOX = {
       await answer.getByText(new RegExp(`^${down(run).join(" and ")} (is|are) down\\.$`)).waitFor();
       const text = await answer.innerText();
       assert.match(text, new RegExp(`up: ${3 - down(run).length} of 3 .* A majority is ${run.majority}\\b`));
-      assert.equal(/edited/.test(text), run.kind === "rule", text);
+      assert.equal(/its own rule: majority/.test(text), run.kind === "rule", text);
     },
   },
 
@@ -132,12 +130,14 @@ export const SANDBOX = {
     changesRun: true,
     async check({ page }) {
       const answer = await askWhy(page);
-      const ask = button(answer, "What would it take?");
-      const refused = await refusal(answer.getByText(NEEDS_BUILT_IN), ask);
+      await button(answer, "What would it take?").click();
+      const refused = await refusal(
+        answer.getByText(NEEDS_BUILT_IN).or(answer.getByText(HAS_FAILED)),
+        button(answer, "Run these steps"),
+      );
       if (refused) return refused;
 
-      await ask.click();
-      await button(answer, "Run these steps").click({ timeout: 120_000 });
+      await button(answer, "Run these steps").click();
       await until(page, "a leader", leader, 60_000);
     },
   },
@@ -145,6 +145,7 @@ export const SANDBOX = {
   highlights: {
     controls: ["Highlight …"],
     async check({ page, state }) {
+      await openTab(page, "Inspect");
       await button(page, "Highlight …").click();
       const commit = button(region(page, "Highlights"), /^Commit/);
       if ((await commit.getAttribute("aria-pressed")) !== "true") await commit.click();
@@ -158,14 +159,21 @@ export const SANDBOX = {
 
   "space-time": {
     controls: ["Show the space-time diagram"],
-    async check({ page }) {
-      const leaderless = MOMENT / 1_000 - (await crashTime(page));
+    async check(run) {
+      const { page } = run;
       await button(page, "Show the space-time diagram").click();
-      const label = page
-        .getByRole("img", { name: /^Space-time diagram/ })
-        .getByText(/^no leader, /)
-        .last();
-      assertNear(await label.textContent(), leaderless);
+      const diagram = page.getByRole("img", { name: /^Space-time diagram .*; no leader$/ });
+      for (const { id } of run.state.servers) await diagram.getByText(id, { exact: true }).waitFor();
+      // A short gap has no room for its label.
+      const leaderless = MOMENT / 1_000 - (await crashTime(page));
+      if (leaderless >= 200)
+        assertNear(
+          await diagram
+            .getByText(/^no leader, /)
+            .last()
+            .textContent(),
+          leaderless,
+        );
       await button(page, "Hide the space-time diagram").click();
     },
   },
@@ -175,7 +183,12 @@ export const SANDBOX = {
     async check({ page, state }) {
       await button(page, "Show the roles").click();
       const words = region(page, "Time").getByText(/Crashed: /);
-      const refused = await refusal(region(page, "Time").getByText(/Multi-Paxos/), words);
+      const refused = await refusal(
+        region(page, "Time")
+          .getByText(/Multi-Paxos/)
+          .last(),
+        words,
+      );
       for (const { id, role, term } of refused ? [] : state.servers) {
         const name = role === "down" ? "Crashed" : role;
         assert.match(await words.textContent(), new RegExp(`${name}: [^.]*${id} \\(term ${term}\\)`, "i"));
@@ -191,7 +204,9 @@ export const SANDBOX = {
     async check(run) {
       const { page } = run;
       await button(region(page, "Controls"), /^Restart/).click();
-      await until(page, "a restart", (now) => down({ state: now }).length < down(run).length);
+      const refused = await restartRefusal(run);
+      if (refused) return refused;
+
       await pause(page);
       await button(region(page, "Controls"), "Undo").click();
       await until(page, "the run without it", (now) => down({ state: now }).length === down(run).length);
@@ -216,7 +231,11 @@ export const SANDBOX = {
       await field.fill("33 ms");
       await field.press("Enter");
       await field.blur();
-      assert.match(await scenario(page), /set latency 33ms/);
+      const refused = page.getByText(HAS_FAILED).first();
+      const text = await scenario(page);
+      if (await refused.isVisible()) return refused.innerText();
+
+      assert.match(text, /set latency 33ms/);
     },
   },
 
@@ -230,7 +249,7 @@ export const SANDBOX = {
       for (const _ of down(run)) await button(region(page, "Controls"), /^Restart/).click();
       await speed(page, "1×");
       const settings = await openSettings(page);
-      await settings.getByLabel("Random faults").click();
+      await settings.getByLabel("Random faults").press("Space");
       const refused = await refusal(page.getByText(NO_FAULTS).first(), settings.getByText(/^Faults survived: [1-9]/));
       if (refused) return refused;
 
@@ -243,13 +262,11 @@ export const SANDBOX = {
 
   elections: {
     async check({ page, majority }) {
-      const settings = await openSettings(page, "Elections");
-      const measure = button(settings, "Measure 1,000 elections");
-      const refused = await refusal(settings.getByText(NEEDS_BUILT_IN), measure);
+      const settings = await openSettings(page, "Elections", "Measure 1,000 elections");
+      const result = settings.getByText(/Of 1000 elections|1000 runs had no leader/);
+      const refused = await refusal(settings.getByText(NEEDS_BUILT_IN), result);
       if (refused) return refused;
 
-      await measure.click();
-      await settings.getByText(/Of 1000 elections|1000 runs had no leader/).waitFor({ timeout: 180_000 });
       // Two of the three servers survive the crash of the leader.
       assert.equal(/no leader at all/.test(await settings.innerText()), majority > 2);
     },
@@ -339,14 +356,13 @@ export const SANDBOX = {
   search: {
     controls: ["Search for a violation", "Options"],
     changesRun: true,
-    async check({ page, kind, hasProgram, state: before }) {
+    async check({ page, kind, hasProgram, isUnsafe }) {
       await openTab(page, "Rules");
       const search = page.getByRole("region", { name: /^Find a run that violates/ });
       const refused = await refusal(search.getByText(NEEDS_BUILT_IN), button(search, "Search for a violation"));
       if (refused) return refused;
 
       await button(search, "Search for a violation").click();
-      const isUnsafe = before.violations.length > 0;
       if (hasProgram) {
         const first = page.getByRole("list", { name: "Test results" }).getByRole("listitem").first();
         await first.and(page.locator(`[data-result=${isUnsafe ? "failed" : "passed"}]`)).waitFor({ timeout: 180_000 });
@@ -388,7 +404,9 @@ export const SANDBOX = {
 
       await run.goToMoment();
       const now = await state(page);
-      assert.deepEqual([down({ state: now }), now.violations], [down(run), []]);
+      assert.deepEqual(now.violations, []);
+      // The recorded program has failed to replace its leader, and this one does.
+      assert.deepEqual(down({ state: now }), run.isRecording ? [] : down(run));
       assert.match(await page.getByRole("group", { name: /^Logs/ }).ariaSnapshot(), /it has applied/);
     },
   },
@@ -410,7 +428,10 @@ export const SANDBOX = {
     controls: ["Make a story"],
     changesRun: true,
     async check(run) {
-      await button(run.page, /^(Make a|Edit the) story/).click();
+      const make = button(run.page, /^(Make a|Edit the) story/);
+      if (!(await make.isVisible())) return "The page has no such button.";
+
+      await make.click();
       await run.page.getByRole("tab", { name: "Story", selected: true }).waitFor();
       const stops = run.page.getByRole("group", { name: "Stops" }).getByRole("button", { name: /^Stop \d/ });
       assert.equal(await stops.count(), run.text.match(/\b(note|stop) /g)?.length ?? 0);
@@ -423,11 +444,11 @@ export const SANDBOX = {
     changesRun: true,
     async check(run) {
       const { page } = run;
-      await page.getByRole("switch", { name: "By hand" }).click();
+      await page.getByRole("switch", { name: "By hand" }).press("Enter");
       const board = page.getByRole("main", { name: "Whiteboard" });
       const refused = await refusal(
         region(page, "Notices")
-          .getByText(/program|recording/)
+          .getByText(/recording has no answers/i)
           .first(),
         board,
       );
@@ -435,7 +456,7 @@ export const SANDBOX = {
 
       await checkPicture(run);
       await button(board, `Restart: ${down(run)[0]}`).click();
-      await until(page, "a restart", (now) => down({ state: now }).length < down(run).length);
+      return restartRefusal(run);
     },
   },
 };

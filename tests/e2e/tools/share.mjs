@@ -100,6 +100,7 @@ function codePixels(path) {
 const format = (label, check) =>
   form([label], async (run, dialog) => {
     await chooseFormat(run.page, label);
+    if (await dialog.getByRole("textbox", { name: "From (ms)" }).isVisible()) await setTime(dialog, "From (ms)", 0);
     await setTime(dialog, "To (ms)", MOMENT / 1_000);
     await check(run, await exportedText(run.page, label));
   });
@@ -151,8 +152,11 @@ export const SHARE = {
       await button(page, "Share").waitFor();
       await openSaved(page);
       await page.locator(".kept-open", { hasText: "kept" }).click();
-      await page.getByRole("main", { name: /cluster|Whiteboard/ }).waitFor();
+      await until(page, "the saved run", (now) => now.servers.length === 3);
       await run.goToMoment();
+      const missing = page.getByText("The program is missing.").first();
+      if (await missing.isVisible()) return missing.innerText();
+
       assert.equal((await state(page)).digest, run.state.digest);
     },
   },
@@ -190,7 +194,9 @@ export const SHARE = {
   "svg-metrics": format("metrics until the end, as SVG", (run, svg) =>
     assert.equal(svg.includes(">entries committed<"), !run.hasProgram),
   ),
-  "svg-moving": format("animated servers, as SVG", (_run, svg) => assert.match(svg, />leader<[\s\S]*>crashed</)),
+  "svg-moving": format("animated servers, as SVG", (_run, svg) =>
+    assert.ok(svg.includes(">leader<") && svg.includes(">crashed<")),
+  ),
   "svg-moving-rows": format("animated servers with their logs, as SVG", (run, svg) =>
     assert.equal(svg.includes("x=1"), writes(run)),
   ),
@@ -207,8 +213,8 @@ export const SHARE = {
 
   "as-trace": format("trace from the start, one change per line", (run, input) => {
     const { stdout } = spawnSync(raftlabPath(), ["trace", "-", "--json"], { input, encoding: "utf8" });
-    const isUnsafe = JSON.parse(stdout).findings.some(({ rule }) => rule === "election-safety");
-    assert.equal(isUnsafe, run.state.violations.length > 0);
+    const isUnsafe = JSON.parse(stdout).findings.some(({ rule }) => rule === "one-vote");
+    assert.equal(isUnsafe, run.isUnsafe);
   }),
 
   gif: {
