@@ -113,7 +113,7 @@ for (const kind of sample(COLUMNS, 2)) {
       const cell = cells[COLUMNS.indexOf(kind)];
       test(`${name} ${cell}`, { skip: needsRelease && DRAFT, timeout: 300_000 }, async () => {
         if (needsFreshPage) await run.reopen();
-        run ??= await open({ name: kind, after: (cleanUp) => cleanUps.push(cleanUp) }, kind);
+        run ??= await open({ name: kind, diagnostic: console.log, after: (cleanUp) => cleanUps.push(cleanUp) }, kind);
         needsFreshPage = true;
         const reason = await check(run);
         needsFreshPage = Boolean(changesRun);

@@ -76,13 +76,14 @@ export const SANDBOX = {
       const card = page.getByRole("dialog", { name: "Go to an event" });
       await card.getByRole("combobox", { name: "Kind of event" }).selectOption({ label: "a leader is elected" });
       await button(card, /Previous/).click();
-      await until(page, "the election", (now) => now.t < MOMENT && leader(now));
+      const leaders = ({ servers }) => servers.filter(({ role }) => role === "leader").length;
+      const elected = leaders(await until(page, "the election", (now) => now.t < MOMENT && leader(now)));
       await button(card, "Close").click();
 
       await button(page, "Step back").click();
-      await until(page, "the event before", (now) => !leader(now));
+      await until(page, "the event before", (now) => leaders(now) === elected - 1);
       await button(page, "Step forward").click();
-      await until(page, "the election again", leader);
+      await until(page, "the election again", (now) => leaders(now) === elected);
     },
   },
 

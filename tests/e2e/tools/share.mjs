@@ -76,7 +76,9 @@ async function leaderPixels(bytes) {
 
   const counts = [];
   for (let frameIndex = 0; frameIndex < film.tracks.selectedTrack.frameCount; frameIndex += 1) {
-    canvas.drawImage((await film.decode({ frameIndex })).image, 0, 0);
+    const { image } = await film.decode({ frameIndex });
+    canvas.drawImage(image, 0, 0);
+    image.close();
     const { data } = canvas.getImageData(0, 0, 640, 520);
     const saturation = (colour) => Math.max(...colour) - Math.min(...colour);
     counts.push(data.filter((_, at) => at % 4 === 0 && saturation(data.subarray(at, at + 3)) > 80).length);

@@ -554,9 +554,9 @@ fn a_server_of_nats_is_one_server_whoever_mentions_it_first() {
 #[test]
 fn a_follower_of_nats_with_a_wrong_clock_invents_no_leader() {
     let request = "voteRequest {term:1 lastTerm:0 lastIndex:0 candidate:BbBb reply:}";
-    let wins = nats(&format!(
-        "02 starts b; 29 RAFT [BbBb - _meta_] Sending out {request}; 30 RAFT [BbBb - _meta_] Switching to leader"
-    ));
+    let wins =
+        nats(&format!("29 RAFT [BbBb - _meta_] Sending out {request}; 30 RAFT [BbBb - _meta_] Switching to leader"));
+    let wins = nats("02 starts b; 02 Node: BbBb").replace("Node:", "  Node:") + &wins;
     for second in [15, 30, 55] {
         let hears = format!("{second} RAFT [AaAa - _meta_] Received a {request}; {second} follows b");
         let follower = nats(&format!("01 starts a; {hears}"));
