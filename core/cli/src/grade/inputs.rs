@@ -14,12 +14,7 @@ use crate::workbook::{MergedCells, Sheet, Workbook};
 
 /// Reads all arguments. A path that does not exist is an error, and nothing is graded.
 pub fn read(arguments: &[String]) -> Result<Vec<Part>, String> {
-    let paths = arguments.iter().filter(|argument| Path::new(argument).exists()).count();
-    let mut reader = Reader {
-        parts: Parts::default(),
-        has_one_argument: arguments.len() == 1,
-        files: if paths > 1 { Given::AmongFiles } else { Given::Alone },
-    };
+    let mut reader = Reader { parts: Parts::default(), has_one_argument: arguments.len() == 1 };
     for argument in arguments {
         reader.read_argument(argument)?;
     }
@@ -29,8 +24,6 @@ pub fn read(arguments: &[String]) -> Result<Vec<Part>, String> {
 struct Reader {
     parts: Parts,
     has_one_argument: bool,
-    /// The way in which the files among the arguments are given.
-    files: Given,
 }
 
 impl Reader {
@@ -52,7 +45,7 @@ impl Reader {
         }
 
         let origin =
-            if argument == STDIN { Origin::default() } else { Origin { path: argument.into(), given: self.files } };
+            if argument == STDIN { Origin::default() } else { Origin { path: argument.into(), given: Given::Alone } };
         let bytes = match archive::read(path) {
             Ok(bytes) => bytes,
             Err(error) if argument == STDIN => return Err(format!("{argument}: {error}")),

@@ -320,12 +320,13 @@ fn a_refused_file_gets_the_advice_that_helps() {
 }
 
 #[test]
-fn several_files_keep_their_names_and_a_first_row_can_be_a_student() {
+fn several_lists_keep_their_students_and_a_first_row_can_be_a_student() {
     let [right, wrong] = links();
-    let [letter, list] = [format!("Hello,\nmy link:\n{wrong}\n"), format!("Eve,sorry\nKim,{right}\n")];
-    let files = [("ada.txt", right.as_bytes()), ("ben.txt", letter.as_bytes()), ("list.csv", list.as_bytes())];
+    let [monday, tuesday] = [format!("Ada: {right}\nBen: {wrong}\n"), format!("Cem: {wrong}\n")];
+    let list = format!("Eve,sorry\nKim,{right}\n");
+    let files = [("a.txt", monday.as_bytes()), ("b.txt", tuesday.as_bytes()), ("list.csv", list.as_bytes())];
     let folder = Folder::new("several", &files);
-    assert_eq!(folder.grade(&["ada.txt", "ben.txt"]).0, "solved ada.txt, not-reached ben.txt");
+    assert_eq!(folder.grade(&["a.txt", "b.txt"]).0, "solved Ada, not-reached Ben, not-reached Cem");
 
     let (rows, notes) = folder.grade(&["list.csv"]);
     assert!(
