@@ -68,7 +68,7 @@ test("the program of the tab Code keeps its own runs, and the page says when the
   await button(page, /^Crash leader/).click();
   await switchRule(page);
   await button(notice(page, BUILT_IN), "Dismiss").click();
-  await tabSays(page, /A program cannot play this scenario: .*double-vote/);
+  await tabSays(page, /A program cannot play this run: it changes a rule of the built-in Raft/);
   await button(page, "1 other branch").click();
   await button(page.getByRole("dialog", { name: "Other branches" }), /played until/).click();
   await tabSays(page, "The servers run your program.");
@@ -143,7 +143,7 @@ describe("raftlab play", () => {
     const page = await openPage(t, { stored: ["panel"], url: served.address });
     await expectProgram(page, "the start");
     await switchRule(page);
-    await expectBuiltIn(page, /double-vote/);
+    await expectBuiltIn(page, /it changes a rule of the built-in Raft/);
     await switchRule(page);
     await notice(page, "The servers run your program again.").waitFor();
     await expectProgram(page, "all rules");

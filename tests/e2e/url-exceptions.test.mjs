@@ -73,6 +73,7 @@ test("a class list does not enter the URL", async (t) => {
   const page = await openPage(t, { hash: "#grade" });
   const dialog = page.getByRole("dialog");
   await dialog.getByText("A link never contains a class list.").waitFor();
+  await dialog.getByRole("combobox", { name: "Exercise" }).selectOption({ label: "Exercise: a split vote" });
   const buffer = Buffer.from("name,link\nStudent 1,#demo=even-votes\n");
   await dialog.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
   await dialog.getByRole("table").getByText("Student 1").first().waitFor();
