@@ -106,8 +106,13 @@ pub(crate) fn entry_at_index(world: &World, index: Index) -> Position {
     let known_committed = world.servers().iter().filter(|server| server.commit() >= index).find_map(entry_of);
     let committed = world.checker().committed_term(index).map(|term| Position { term, index });
     let of_leader = world.leading().and_then(entry_of);
-    let newest = world.servers().iter().filter_map(entry_of).max();
-    known_committed.or(committed).or(of_leader).or(newest).unwrap_or(Position { index, ..Position::default() })
+    let entries = || world.servers().iter().filter_map(entry_of);
+    // No program applies an empty entry, so one can be committed while a cut-off leader has another in its place.
+    let may_be_committed = |entry: &Position| reports::is_committed(world, *entry) != Some(false);
+    let unreported = if world.has_programs() { entries().filter(may_be_committed).max() } else { None };
+
+    let entry = known_committed.or(committed).or(unreported).or(of_leader).or(entries().max());
+    entry.unwrap_or(Position { index, ..Position::default() })
 }
 
 /// Returns true if any server that is up knows that an entry is committed.
