@@ -137,6 +137,8 @@ impl Schedule {
             4 if faults.partitions => self.partition(world)?,
             5 if faults.partitions => String::from("heal"),
             6 if faults.partitions => self.cut(world, id)?,
+            // The victim can be a leader that is already paused.
+            7 if faults.delays && world.broken().any(|(broken, _)| broken == id) => return None,
             7 if faults.delays => format!("pause {id}"),
             8 if faults.delays => format!("clock {id} {}", self.chance.pick(&["x0.5", "x1", "x2"])),
             9 if world.has_timer(id, "election") => format!("timeout {id}"),
