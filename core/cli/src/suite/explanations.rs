@@ -58,7 +58,7 @@ fn answer(question: Question, timeline: &Timeline) -> Answer {
     Answer::to(question, timeline.world(), timeline.records())
 }
 
-/// What the programs have done until a time.
+/// The commits and waits that the programs have shown until a time.
 #[derive(Default)]
 struct Observed {
     /// The highest commit index in a message.

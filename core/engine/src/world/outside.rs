@@ -44,7 +44,7 @@ type Snapshots = BTreeMap<(Index, Arc<str>), (Image, ApplyProgress)>;
 /// A part of a server's state that a program need not report. None reports its commit index or its `matchIndex`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reportable {
-    /// Whether it follows, campaigns or leads.
+    /// Its role: follower, candidate or leader.
     Role,
     /// Its vote in its term.
     Vote,
