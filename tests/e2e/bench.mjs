@@ -1,4 +1,4 @@
-// Measures the page in Chromium and prints the figures beside what is promised; see docs/benchmarks.md. The part
+// Measures the page in Chromium and prints the figures beside what is promised; see docs/page-performance.md. The part
 // `browsers` also measures Firefox and WebKit.
 // Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [--seed=N] [--only=VISITS] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [why] [cards] [search] [rules] [logs] [actions]
 

@@ -23,7 +23,7 @@ export const MOVED = {
   properties: "testing.html#other-implementations",
   peers: "testing.html#other-implementations",
   exhaustive: "testing.html#exhaustive-search",
-  mutants: "testing.html#mutation-tests",
+  mutants: "test-suite.html#mutation-tests",
   course: "teach.html",
   operate: "troubleshooting.html",
   "own-raft": "write-your-own-raft.html",

@@ -169,7 +169,7 @@ enum Task {
     /// Change the core with `cargo mutants` and list the changes that no test detects
     #[command(disable_help_flag = true)]
     Mutants {
-        /// Options of `cargo mutants`: see docs/testing.md
+        /// Options of `cargo mutants`: see docs/test-suite.md
         #[arg(value_name = "OPTION", trailing_var_arg = true, allow_hyphen_values = true)]
         options: Vec<String>,
     },
