@@ -9,6 +9,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
+use serde_json::json;
+
 use crate::files;
 use crate::run::{Outcome, command, find, output_of, root, run, target_dir, with_path};
 use crate::system::{Commands, apt_install, command_to_type, how_to_install, is_debian, is_root_with_apt};
@@ -16,9 +18,6 @@ use crate::tools::version;
 
 /// The oldest major version that runs the scripts. `xtask`, `web/program` and `tests/e2e` list their npm packages.
 const OLDEST: u32 = 26;
-
-/// The package of the npm registry that replaces an older Node.js.
-const PACKAGE: &str = "node@26";
 
 const INSTALL_NODE: &Commands = &[
     ("apt-get", "sudo apt-get install nodejs npm"),
@@ -120,8 +119,7 @@ pub fn require() -> Outcome {
     }
     if !is_new_enough() && has_npm() {
         println!("Installing Node.js into target/tools: the installed one is older than version {OLDEST}.");
-        let quiet = ["--no-audit", "--no-fund"];
-        run(command(NPM).args(["install", PACKAGE, "--prefix"]).arg(target_dir().join("tools/node")).args(quiet))?;
+        install_with_npm(&target_dir().join("tools/node"))?;
     }
 
     if is_new_enough() {
@@ -132,6 +130,16 @@ pub fn require() -> Outcome {
         None => "install it from https://nodejs.org".into(),
     };
     Err(format!("Node.js {OLDEST} or later with npm is missing: {how}"))
+}
+
+/// Installs the package `node` into a folder. Its install script fetches the program, and npm 12 skips each script that
+/// the manifest does not allow.
+fn install_with_npm(folder: &Path) -> Outcome {
+    let manifest = json!({ "dependencies": { "node": OLDEST.to_string() }, "allowScripts": { "node": true } });
+    // npm would keep a package whose script it has skipped before.
+    files::remove(folder)?;
+    files::write(&folder.join("package.json"), manifest.to_string())?;
+    run(command(NPM).current_dir(folder).args(["install", "--no-audit", "--no-fund"]))
 }
 
 /// True if npm is installed. It can then install a Node.js that is new enough.
