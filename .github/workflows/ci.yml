@@ -66,7 +66,6 @@ jobs:
         with:
           name: dist
           path: dist
-          include-hidden-files: true
   browsers:
     needs: [site, dist]
     strategy:

@@ -39,8 +39,8 @@ export function install(name, { npm, pip, conda, debian }) {
 
 /** Runs a program of a tool in a folder. */
 export function runner(packages, { pip, conda }, folder) {
-  const programs = ["node_modules/node/bin", "node_modules/.bin"].map((path) => join(packages, path));
-  const env = { ...process.env, PATH: [...programs, process.env.PATH].join(delimiter), ...(pip && { PYTHONPATH: packages }) };
+  const programs = join(packages, "node_modules/.bin");
+  const env = { ...process.env, PATH: [programs, process.env.PATH].join(delimiter), ...(pip && { PYTHONPATH: packages }) };
   // An environment of conda also sets variables for its programs.
   const before = conda ? ["micromamba", "run", "--prefix", packages] : [];
   return (...words) => {

@@ -81,7 +81,7 @@ markdown_extensions: [pymdownx.highlight: { linenums: true, anchor_linenums: tru
   },
   slidev: {
     form: "Iframe",
-    npm: ["@slidev/cli@53.1.0", "@slidev/theme-default@0.25.0", "node@22"],
+    npm: ["@slidev/cli@53.1.0", "@slidev/theme-default@0.25.0"],
     deck: true,
     at: "#/2",
     make({ folder, run }, figure) {
