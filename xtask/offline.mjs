@@ -14,9 +14,9 @@ const folder = process.argv[2];
 /**
  * Files that are not part of the page: pages of scenarios, answers and the course with their pictures, files for
  * language models, copies. The tools have the texts of all scenarios, so the copy needs no files of single ones.
- * It starts at once, so it needs no stills.
+ * It starts at once, so it needs no stills. Tools leave dot files, which hosts such as GitHub Pages drop.
  */
-const ELSEWHERE = /^(s\/|a\/|course\/|playground-\w+\/(scenarios|stills)\/|packed-|sw\.js$|_headers$|card\.png$|llms\.txt$|docs\/.*\.md$)|\.(br|gz)$|\.d\.ts$|(^|\/)(package\.json|\.gitignore)$/;
+const ELSEWHERE = /^(s\/|a\/|course\/|pages\.(css|js)$|later\.css$|playground-\w+\/(scenarios|stills)\/|packed-|sw\.js$|_headers$|card\.png$|llms\.txt$|docs\/.*\.md$)|\.(br|gz)$|\.d\.ts$|(^|\/)(\.|package\.json$)/;
 
 /** Squares for home screens. Of a maskable one, any shape of four fifths of its width may be cut out. */
 const ICONS = [

@@ -5,17 +5,23 @@ import { after, before, test } from "node:test";
 
 import { launch, open } from "./lib/browser.mjs";
 import { pagesOf, saveEvidenceOfFailures } from "./lib/evidence.mjs";
+import { SHARED_ORIGIN } from "./lib/manual.mjs";
 import { button, playFigure, state, until } from "./lib/play.mjs";
 import { publicUrl } from "./lib/public-url.mjs";
+import { WITH_WORKER } from "./lib/releases.mjs";
 import { servePage, serveSite } from "./lib/server.mjs";
 
 const { PLAYGROUND_URL } = process.env;
+
+/** GitHub's action for the upload leaves out each file and folder whose name starts with a dot. */
+const serveLikeGitHub = () =>
+  servePage({ prefix: "/raft/", policy: null, cached: true, brotli: false, missing: (path) => path.includes("/.") });
 
 let browser;
 let server;
 before(async () => {
   browser = await launch();
-  server = await servePage({ prefix: "/raft/", policy: null, cached: true, brotli: false });
+  server = await serveLikeGitHub();
 });
 saveEvidenceOfFailures(() => pagesOf(browser));
 after(async () => {
@@ -62,4 +68,30 @@ test("an embed plays in a page of another origin", { timeout: 120_000 }, async (
   t.after(site.close);
   const page = await visit(t, { url: site.url(), wait: null });
   assert.ok((await playFigure(page)) > 0);
+});
+
+test("the page and the manual with its search and embeds open without the host", async (t) => {
+  const host = await serveLikeGitHub();
+  t.after(host.close);
+  // Without a network, the page's question for a newer version fails.
+  const allow = new RegExp(`${SHARED_ORIGIN.source}|\\?from-host`);
+  const page = await visit(t, { ...WITH_WORKER, url: host.url(), allow });
+  // The first key or click starts the offline copy.
+  await page.keyboard.press("Escape");
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  await page.goto("about:blank");
+  await host.close();
+
+  // The browser's own cache would hide a file that the offline copy lacks.
+  const session = await page.context().newCDPSession(page);
+  await session.send("Network.clearBrowserCache");
+  await page.goto(host.url("#demo=leader-crash&stop=1"));
+  await page.locator("html[data-boot=ready] .picture .server").first().waitFor();
+
+  await page.goto(host.url("docs/?search=sample+solution"));
+  await page.locator("#mdbook-searchresults a[href^=authoring]").first().click();
+  const embed = page.locator("raft-playground").first();
+  await page.waitForLoadState();
+  await embed.scrollIntoViewIfNeeded();
+  await embed.locator("iframe").contentFrame().locator("html[data-boot=ready] .picture .server").first().waitFor();
 });

@@ -7,3 +7,6 @@ export const manual = (path) => readFileSync(new URL(`../../../${path}`, import.
 
 /** Returns the scenarios in the code blocks of a page. */
 export const examples = (path) => [...manual(path).matchAll(/^```raft\n(.*?)^```/gms)].map(([, text]) => text);
+
+/** The browser's warning about the manual's embeds, which have its origin so that they share one download. */
+export const SHARED_ORIGIN = /can escape its sandboxing/;

@@ -59,7 +59,7 @@ pub static PARTS: [Part; 23] = {
         part("peers", Source, &[], workspaces::peer_tests, "tests of other implementations, and a comparison with raft-rs"),
         part("lab", Source, &[go::require], native::lab_tests, "`raftlab test --lab` with two versions of Go, `gofmt` and `go vet`"),
         part("dist", Dist, &[CHROMIUM], dist::dist, "the release folder builds"),
-        part("hosted", OnDist, &[CHROMIUM], browser::hosted, "a share link and an embed work on a host like GitHub Pages"),
+        part("hosted", OnDist, &[CHROMIUM], browser::hosted, "a share link, an embed and the offline copy work on a host like GitHub Pages"),
         Part { omission: browser::omission, ..part("browser", OnDist, &[CHROMIUM], browser::tests, "the browser tests of the release, in Chromium") },
         part("firefox", OnDist, &[|| FIREFOX.require(), CHROMIUM], browser::firefox, "the main paths in Firefox"),
         part("webkit", OnDist, &[|| WEBKIT.require(), CHROMIUM], browser::webkit, "the main paths in WebKit"),
