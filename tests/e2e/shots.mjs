@@ -1,7 +1,7 @@
 // Takes screenshots of the states in `lib/shot-states.mjs`, and reports those that differ from a baseline.
 // Usage: node shots.mjs [--out=FOLDER] [--baseline] [--dark] [STATE…]
 
-import { copyFileSync, mkdirSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
@@ -9,7 +9,7 @@ import { launch, open } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { settled } from "./lib/place.mjs";
 import { screenFaults } from "./lib/screen-faults.mjs";
-import { servePage } from "./lib/server.mjs";
+import { RELEASE, servePage } from "./lib/server.mjs";
 import { SCREENS, STATES } from "./lib/shot-states.mjs";
 import { compare, summary, writeReport } from "./pictures/changes.mjs";
 
@@ -45,7 +45,10 @@ async function saveWhenStill(page, path) {
  * @returns {Promise<import("./pictures/changes.mjs").Shot>}
  */
 async function shoot({ name, state, screen }) {
-  const { act, ...place } = STATES[state];
+  const { act, isPublished, expectedFaults, ...place } = STATES[state];
+  const server = isPublished ? releaseServer : draftServer;
+  if (!server) return { name, result: "skipped", notes: ["it needs a release: cargo xtask dist"] };
+
   // With reduced motion, no run plays by itself, so each state is at a fixed moment.
   const looks = { reducedMotion: "reduce", colorScheme: options.dark ? "dark" : "light" };
   const { page, problems, close } = await open(browser, server, { ...SCREENS[screen], ...looks, ...place });
@@ -57,7 +60,8 @@ async function shoot({ name, state, screen }) {
     await saveWhenStill(page, file);
     const shot = await compare(options.out, name);
     if (options.baseline) copyFileSync(file, join(options.out, "baseline", `${name}.png`));
-    shot.notes.push(...(await problems()), ...(await screenFaults(page)));
+    const faults = (await screenFaults(page)).filter((fault) => !expectedFaults?.test(fault));
+    shot.notes.push(...(await problems()), ...faults);
     return shot;
   } finally {
     await close();
@@ -78,7 +82,8 @@ for (const folder of ["baseline", "current", "difference"]) mkdirSync(join(optio
 // A partly repainted tile has other edges than a new one, depending on the frames before it.
 const browser = await launch(["--disable-partial-raster"]);
 // Playwright hides the caret with a style that the strict policy forbids.
-const server = await servePage({ policy: null });
+const draftServer = await servePage({ policy: null });
+const releaseServer = existsSync(join(RELEASE, "docs")) ? await servePage({ root: RELEASE, policy: null }) : null;
 const shots = [];
 for (const wanted of chosen) {
   const shot = await shoot(wanted).catch((error) => ({ name: wanted.name, result: "failed", notes: [error.message] }));
@@ -86,7 +91,8 @@ for (const wanted of chosen) {
   shots.push(shot);
 }
 await browser.close();
-await server.close();
+await draftServer.close();
+await releaseServer?.close();
 
 console.log(summary(shots));
 console.log(options.baseline ? `The baseline is in ${options.out}` : `Open ${writeReport(options.out, shots)}`);

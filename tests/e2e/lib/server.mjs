@@ -10,8 +10,11 @@ import { listen, restored, STRICT_POLICY, TYPES } from "../../../xtask/built-pag
 
 export { STRICT_POLICY };
 
+/** The folder that `cargo xtask dist` writes. */
+export const RELEASE = fileURLToPath(new URL("../../../dist", import.meta.url));
+
 /** The folder of the page: the release, or what `cargo xtask e2e` names. */
-export const DIST = process.env.PLAYGROUND_PAGE ?? fileURLToPath(new URL("../../../dist", import.meta.url));
+export const DIST = process.env.PLAYGROUND_PAGE ?? RELEASE;
 
 /** The reason to skip a test of files that only a release has, such as the service worker; else false. */
 export const DRAFT = Boolean(process.env.PLAYGROUND_PAGE) && "needs a release: cargo xtask test --thorough browser";

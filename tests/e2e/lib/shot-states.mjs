@@ -2,6 +2,7 @@
 
 import { EXAMPLE_NOTES, readPartition } from "./inline.mjs";
 import { openLibrary, picturesDrawn } from "./library.mjs";
+import { SHARED_ORIGIN } from "./manual.mjs";
 import { button, command, openSettings, raftlab, until } from "./play.mjs";
 import { PROGRAM_STATES } from "./program-shots.mjs";
 import { keepStop } from "./whiteboard.mjs";
@@ -21,6 +22,7 @@ const ALL = Object.keys(SCREENS);
 const WINDOWS = ALL.filter((screen) => screen !== "embed");
 const WITH_EMBED = ["desktop", "phone", "embed"];
 const DESKTOP = ["desktop"];
+const PHONES = ["phone", "low-phone", "sideways"];
 
 /** Crashes in the past, and opens the list of what would have been. */
 const otherFutures = async (page) => {
@@ -115,9 +117,21 @@ async function playToHalt(page) {
   await until(page, "a halt", ({ playing }) => !playing);
 }
 
+/** A page beside the playground, which only a release has. */
+const published = (path, act) => ({ isPublished: true, path, wait: "main h1", allow: SHARED_ORIGIN, act });
+
+/** Scrolls to the first embed of a page, and waits for its picture. */
+async function showEmbed(page) {
+  await page.locator("raft-playground, main iframe").first().scrollIntoViewIfNeeded();
+  await page.frameLocator("main iframe >> nth=0").locator("html[data-boot=ready] .picture .server").first().waitFor();
+}
+
+/** Taps a server on a phone, which opens its menu or its card. */
+const menuOfServer = (hash, server) => ({ screens: PHONES, hash, act: (page) => page.tap(`#server-${server}`) });
+
 /**
  * A state has the options of `open`, the steps in `act`, and its `screens`, by default the desktop and the phone.
- * It must not depend on real time.
+ * The report leaves out its `expectedFaults`. A state must not depend on real time.
  */
 export const STATES = {
   home: { screens: ALL },
@@ -181,6 +195,29 @@ export const STATES = {
   "sandbox-chinese": { stored: ["panel"], query: CHINESE, hash: SPLIT },
   "sandbox-projector": { screens: DESKTOP, query: "?theme=projector", hash: CRASH },
   "sandbox-code": PROGRAM_STATES.code,
+
+  "menu-exercise": menuOfServer("#demo=two-leaders", 3),
+  "menu-long-exercise": menuOfServer("#demo=observed-crash", 3),
+  "menu-sandbox": menuOfServer(SPLIT, 3),
+  "menu-viewer": menuOfServer("#demo=figure-8&stop=4", 3),
+
+  "published-contents": published("docs/"),
+  "published-manual": published("docs/interface.html#the-picture"),
+  "published-manual-table": published("docs/scenario-language.html#settings"),
+  "published-manual-embed": published("docs/scenario-guide.html", showEmbed),
+  "published-manual-search": { ...published("docs/?search=offline"), wait: "#mdbook-searchresults li >> nth=0" },
+  "published-manual-menu": {
+    ...published("docs/teach.html", (page) => page.tap("#mdbook-sidebar-toggle")),
+    screens: ["phone"],
+    // The sidebar pushes the text aside.
+    expectedFaults: /leaves the window/,
+  },
+  "published-library": published("s/"),
+  "published-story": published("s/figure-8.html"),
+  "published-questions": published("a/"),
+  "published-answer": published("a/entry-on-a-majority.html", showEmbed),
+  "published-course": published("course/#one-vote"),
+  "published-course-chinese": published("course/zh-Hans.html"),
 
   "dialog-share": { hash: "#demo=figure-8&stop=4", prepare: fixPublicUrl, act: press("s") },
   "dialog-help": { act: press("?") },

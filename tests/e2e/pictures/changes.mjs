@@ -9,12 +9,18 @@ import sharp from "sharp";
 /**
  * @typedef {object} Shot
  * @property {string} name
- * @property {"changed" | "failed" | "new" | "unchanged"} result
+ * @property {"changed" | "failed" | "new" | "skipped" | "unchanged"} result
  * @property {string[]} notes the size of the change, errors, and the faults of the screen
  */
 
 /** The folders whose images the report shows side by side, for each result. */
-const COLUMNS = { failed: [], changed: ["baseline", "current", "difference"], new: ["current"], unchanged: [] };
+const COLUMNS = {
+  failed: [],
+  changed: ["baseline", "current", "difference"],
+  new: ["current"],
+  skipped: [],
+  unchanged: [],
+};
 
 /** @param {string} file */
 const decode = (file) => sharp(file).ensureAlpha().raw().toBuffer({ resolveWithObject: true });
@@ -51,7 +57,7 @@ export const summary = (shots) =>
 function section({ name, result, notes }) {
   const figure = (column) =>
     `<a href="${column}/${name}.png">${column}<br><img src="${column}/${name}.png" alt="" loading="lazy"></a>`;
-  const title = result === "failed" ? name : `<a href="current/${name}.png">${name}</a>`;
+  const title = ["failed", "skipped"].includes(result) ? name : `<a href="current/${name}.png">${name}</a>`;
   const text = notes.join("\n").replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   return `<h2>${title}: ${result}</h2><pre>${text}</pre><div>${COLUMNS[result].map(figure).join("")}</div>`;
 }
