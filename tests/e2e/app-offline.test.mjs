@@ -86,8 +86,8 @@ describe("without a network", { skip: DRAFT }, () => {
     assert.deepEqual(await problems(), []);
   });
 
-  test("reference pages open on a host that redirects to addresses without .html", async (t) => {
-    const clean = await servePage({ root: folder, clean: true });
+  test("the manual opens on a host that redirects to addresses without .html", async (t) => {
+    const clean = await servePage({ root: folder, clean: true, policy: null });
     t.after(clean.close);
     const { page, problems, close } = await open(browser, clean, ALLOW);
     t.after(close);
@@ -95,7 +95,7 @@ describe("without a network", { skip: DRAFT }, () => {
     await controlled(page);
     const opens = async (path) => {
       await page.goto(clean.url(path));
-      await page.getByRole("heading", { level: 1 }).waitFor();
+      await page.getByRole("main").getByRole("heading", { level: 1 }).waitFor();
     };
     await opens("docs/embed.html");
     await page.context().setOffline(true);

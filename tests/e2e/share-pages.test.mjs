@@ -1,4 +1,4 @@
-// The pages that a release has beside the playground: one for each scenario and each answer, and the reference pages.
+// The pages that a release has beside the playground: one for each scenario and each answer.
 
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -6,8 +6,6 @@ import { basename, join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { contents } from "../../xtask/publish/contents.mjs";
-import { MOVED, references, withoutRepositoryLinks } from "../../xtask/publish/docs.mjs";
 import { readAnswers } from "../../xtask/publish/answer.mjs";
 import { pageOfScenario, readScenario } from "../../xtask/publish/scenario.mjs";
 import { axe, pages } from "./lib/browser.mjs";
@@ -71,9 +69,6 @@ test("where the address is known, a page is found by oEmbed and its answer shows
   t.after(site.close);
   const page = await openPage(t, { url: site.url(), wait: null });
   await page.locator("iframe").contentFrame().getByRole("heading", { name: scenario.title }).waitFor();
-  // The frames in the docs can be pasted as they are.
-  const { html: frames } = references(files, address).find(({ name }) => name === "embed");
-  assert.ok(frames.includes(`&lt;iframe src=&quot;${address}?embed=1&amp;amp;like=raftscope&quot;`));
   // Without an address there is none: oEmbed knows no relative ones.
   assert.doesNotMatch(pageOfScenario(scenario, { address: "", files }).html, /oembed/);
 });
@@ -111,58 +106,20 @@ test("each answer has a page with the run that shows it, and the run that refute
   await page.getByText("438.0 ms").first().waitFor();
 });
 
-test("a language model finds the guide from llms.txt", () => {
-  const links = [...readFileSync(join(DIST, "llms.txt"), "utf8").matchAll(/\]\(([^)]+)\)/g)].map(([, link]) => link);
-  assert.ok(links.includes("docs/scenario-guide.md"));
-  for (const link of links) assert.ok(existsSync(join(DIST, link)), link);
-});
-
-test("the README's table must have exactly the pages of the manual", () => {
-  const readme = "[Game](docs/game.md)\n\n## Manual\n\n| To | Read |\n|---|---|\n| learn | [Course](docs/learn.md) |\n";
-  assert.throws(() => contents(readme, new Map([["learn", "Learn"], ["game", "Game"]])), /docs\/game\.md has no group/);
-  assert.throws(() => contents(readme, new Map()), /docs\/learn\.md, which does not exist/);
-});
-
-test("a link to a file that is not published names the file", () => {
-  for (const [written, published = written] of [
-    ["[build your own](../README.md#first-steps)", "build your own (`README.md` in the repository)"],
-    ["[the grammar](grammar/README.md)", "the grammar (`docs/grammar/README.md` in the repository)"],
-    ["[publish/Containerfile](../publish/Containerfile)", "`publish/Containerfile` in the repository"],
-    ["[a](cli.md#install) [b](#keys) [c](https://example.org) ![d](pictures/game.webp) `[e](story.raft)`"],
-  ]) {
-    assert.equal(withoutRepositoryLinks(written), published);
+test("each kind of page has the theme that the reader has chosen in the playground", async (t) => {
+  const server = await servePage({ policy: null, unpacked: true });
+  t.after(server.close);
+  const prepare = (page) => page.addInitScript(() => (localStorage["raft-playground.theme"] = "dark"));
+  const page = await openPage(t, { url: server.url("s/"), wait: "h1", prepare });
+  const isDark = (part) => part.locator("html").evaluate((html) => getComputedStyle(html).colorScheme === "dark");
+  for (const path of ["s/figure-8.html", "course/", "a/", `a/${readAnswers()[0].name}.html`]) {
+    await page.goto(server.url(path));
+    assert.ok(await isDark(page), path);
   }
-});
+  const darkEmbed = page.frameLocator("iframe >> nth=0").locator("html[data-boot=ready][data-theme=dark]");
+  await darkEmbed.waitFor({ state: "attached" });
 
-test("the reference pages lie beside the playground, and lead to each other", async (t) => {
-  const names = readdirSync(join(root, "docs")).filter((file) => file.endsWith(".md")).map((file) => basename(file, ".md"));
-  for (const name of ["index", ...names, ...Object.keys(MOVED)]) {
-    const html = readFileSync(join(DIST, "docs", `${name}.html`), "utf8");
-    assert.doesNotMatch(html, /<script|<!-- table/, name);
-    for (const [, file] of html.matchAll(/<(?:a href|img src)="(?![a-z]+:)([^"#]+)/g)) {
-      assert.ok(existsSync(join(DIST, "docs", file)), `${name} needs ${file}`);
-    }
-    for (const [, to, place] of html.matchAll(/href="([\w-]+)\.html(?:#([^"]*))?"/g)) {
-      const there = readFileSync(join(DIST, "docs", `${to}.html`), "utf8");
-      assert.ok(!place || there.includes(` id="${place}"`), `${name} leads to ${to}#${place}`);
-    }
-  }
-  const start = await openPage(t);
-  await start.keyboard.press("?");
-  const [page] = await Promise.all([
-    start.context().waitForEvent("page"),
-    start.getByRole("link", { name: "Reference pages" }).click(),
-  ]);
-  await page.getByRole("link", { name: "The scenario language, version 1" }).click();
-  await page.getByRole("heading", { name: "The scenario language, version 1" }).waitFor();
-  // The heading can be there before the styles.
-  await page.waitForLoadState();
-  await axe(page);
-  await page.setViewportSize({ width: 320, height: 640 });
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing is cut off at 320 px");
-  await page.getByRole("link", { name: "All reference pages" }).click();
-  await page.getByRole("heading", { name: "Reference" }).waitFor();
-  const group = page.locator("section", { has: page.getByRole("heading", { name: "Learn Raft" }) });
-  await group.getByRole("link", { name: "Glossary" }).click();
-  await page.getByRole("heading", { name: "Glossary" }).waitFor();
+  await page.goto(server.url("course/"));
+  await page.locator("a.still").first().click();
+  await darkEmbed.waitFor({ state: "attached" });
 });

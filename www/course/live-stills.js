@@ -12,6 +12,8 @@ document.addEventListener("click", (event) => {
   live?.remove();
   const address = new URL(still.href);
   address.searchParams.set("embed", "1");
+  const { theme } = document.documentElement.dataset;
+  if (theme) address.searchParams.set("theme", theme);
   live = Object.assign(document.createElement("iframe"), { src: address, title: passage.querySelector("figcaption").textContent });
   passage.append(live);
   scrollBy(0, passage.getBoundingClientRect().top - top);

@@ -3,7 +3,7 @@
 export const escaped = (text) =>
   text.replace(/[&<>"]/g, (sign) => ({ "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" })[sign]);
 
-const POLICY = "default-src 'none'; img-src 'self'; style-src 'self'; base-uri 'none'; form-action 'none'";
+const POLICY = "default-src 'none'; img-src 'self'; script-src 'self'; style-src 'self'; base-uri 'none'; form-action 'none'";
 
 /** The lines of a head from which programs make a card. `folder` is the address of the page's folder, if it is known. */
 export function cardOf({ title, description, folder, name }) {
@@ -38,7 +38,7 @@ export const pageOf = ({ title, body, head = [], kind = "", frames = false, scri
 <html lang="${lang}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}${frames ? "; frame-src 'self'" : ""}${script ? "; script-src 'self'" : ""}">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}${frames ? "; frame-src 'self'" : ""}">
 <title>${escaped(title)} · Raft Playground</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
@@ -46,6 +46,7 @@ ${head.map((line) => `${line}\n`).join("")}<link rel="icon" type="image/svg+xml"
 <link rel="stylesheet" href="../${files.styles}">
 <link rel="stylesheet" href="../later.css">
 <link rel="stylesheet" href="../pages.css">
+<script src="../pages.js"></script>
 ${script ? `<script type="module" src="${script}"></script>\n` : ""}</head>
 <body class="card-page${kind && ` ${kind}`}">
 <main>

@@ -1,6 +1,6 @@
 // Makes a built page ready for any static host: its policy, the headers that a host may send, and a
 // page of its own for each scenario and each answer, with a picture, for those who meet its address in a
-// chat, the course as one page, and the reference pages.
+// chat, and the course as one page.
 // Usage: node publish/main.mjs FOLDER [ADDRESS], where it will lie; without it addresses are relative, and
 // there is nothing for oEmbed, which knows no relative ones
 
@@ -13,7 +13,6 @@ import { command } from "../built-page/visitor.mjs";
 import { serveRelease } from "../built-page/server.mjs";
 import { pageOfAnswer, pageOfQuestions, readAnswers } from "./answer.mjs";
 import { writeCourse } from "./course.mjs";
-import { copyPictures, forAssistants, references } from "./docs.mjs";
 import { PREVIEW, pageOfIndex, writePreviews } from "./library.mjs";
 import { pageOfScenario, readScenario } from "./scenario.mjs";
 
@@ -58,7 +57,7 @@ const all = texts.sort().map((file) => readScenario(join(scenarios, file)));
 const answers = readAnswers();
 mkdirSync(join(folder, "s"));
 mkdirSync(join(folder, "a"));
-copyFileSync(fileURLToPath(new URL("../../www/pages.css", import.meta.url)), join(folder, "pages.css"));
+for (const name of ["pages.css", "pages.js"]) copyFileSync(new URL(`../../www/${name}`, import.meta.url), join(folder, name));
 const [browser, server] = await Promise.all([launch(), serveRelease(folder)]);
 const library = await open(browser, server, { ...PREVIEW, query: "?lang=en", hash: "#library" });
 const topics = await writePreviews(library.page, join(folder, "s"));
@@ -82,12 +81,8 @@ write("s/index.html", pageOfIndex(topics, files));
 for (const answer of answers) write(`a/${answer.name}.html`, pageOfAnswer(answer, answers, { address, files }));
 write("a/index.html", pageOfQuestions(answers, files));
 await writeCourse(folder, files);
-mkdirSync(join(folder, "docs"));
-for (const { name, html } of references(files, address)) write(`docs/${name}.html`, html);
-copyPictures(folder);
-forAssistants(folder);
 
-// `boot.js` applies the policy, because many hosts send no headers. A draft has no policy and no reference pages.
+// `boot.js` applies the policy, because many hosts send no headers. A draft has no policy and no manual.
 const index = readFileSync(join(folder, "index.html"), "utf8");
 if (!index.includes("<html ")) throw new Error("index.html has no place for its policy");
 const image = `<meta property="og:image" content="${address}card.png">`;

@@ -46,7 +46,7 @@ export function pageOfScenario({ name, title, about, questions, symptoms, fix },
   const head = cardOf({ title, description: about[0] ?? "", folder: here, name });
   const body = [
     `<h1>${escaped(title)}</h1>`,
-    `<p><a class="card" href="../#demo=${name}"><img src="${name}.png" width="1200" height="630" alt="${escaped(caption)}"></a></p>`,
+    `<p><a href="../#demo=${name}"><img src="${name}.png" width="1200" height="630" alt="${escaped(caption)}"></a></p>`,
     ...about.map((line) => `<p>${escaped(line)}</p>`),
     `<p><a class="button primary" href="../#demo=${name}">Play it</a> <a class="button" href="index.html">All stories</a></p>`,
     ...(fix ? [`<p><a href="${fix}.html">The same run with the fix</a></p>`] : []),

@@ -40,7 +40,7 @@ const folder = `./playground-${version}/`;
 mkdirSync(join(page, folder, "scenarios"), { recursive: true });
 for (const [name, content] of files) writeFileSync(join(page, folder, name), content);
 for (const name of VERSIONED) renameSync(join(page, name), join(page, folder, name));
-// The reference pages use these styles, too.
+// The pages of stories, answers and the course use these styles, too.
 copyFileSync(join(page, folder, "later.css"), join(page, "later.css"));
 
 // The counterpart of `pattern_script` and `pattern_preload` in Trunk.toml. `boot.js` keeps its path, so that it can

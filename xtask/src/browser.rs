@@ -56,6 +56,7 @@ const MAIN_FILES: &[&str] = &[
     "learn-choices",
     "learn-first-minute",
     "learn-quiz",
+    "manual",
     "message-card",
     "open-run",
     "program",
@@ -203,7 +204,7 @@ fn test_runner() -> Outcome<Command> {
     Ok(node)
 }
 
-/// Tests a share link and an embed of the release folder, which is enough to publish it.
+/// Tests a share link, an embed and the offline copy of the release folder, which is enough to publish it.
 pub fn hosted() -> Outcome {
     run(test_runner()?.arg("tests/e2e/hosted.mjs"))
 }

@@ -23,7 +23,7 @@ const FLAGS: [&str; 3] = [
     "-Clink-arg=--emit-relocs",
 ];
 
-/// Builds the page, splits its module, and adds the pages of the scenarios and of the docs, the list of files for use
+/// Builds the page, splits its module, and adds the pages of the scenarios, the manual, the list of files for use
 /// without a network, compressed copies, and the page as one file.
 pub fn dist() -> Outcome {
     // These commands are created first, so that a missing tool shows before the long build.
@@ -36,9 +36,9 @@ pub fn dist() -> Outcome {
     let mut compile_page = page_compiler();
     let prepare_tools_and_workers = || {
         split::splitter()?;
-        parts::prepare(Build::Release)
+        Ok((tools::mdbook()?, parts::prepare(Build::Release)?))
     };
-    let ((), bindgen) = in_parallel(|| run(&mut compile_page), prepare_tools_and_workers)?;
+    let ((), (mdbook, bindgen)) = in_parallel(|| run(&mut compile_page), prepare_tools_and_workers)?;
 
     // Trunk only copies the assets here, so its hook `cargo page-parts` is replaced with a harmless `cargo version`.
     trunk.env("CARGO_ALIAS_PAGE_PARTS", "version");
@@ -56,8 +56,10 @@ pub fn dist() -> Outcome {
     run(&mut release_script("xtask/terse.mjs")?)?;
     run(&mut release_script("xtask/packed.mjs")?)?;
     run(&mut release_script("xtask/still.mjs")?)?;
-    // Link previews and oEmbed need the full URL of the page.
-    run(release_script("xtask/publish/main.mjs")?.arg(env::var("PLAYGROUND_URL").unwrap_or_default()))?;
+    // Link previews, oEmbed and the manual's examples need the full URL of the page.
+    let public_url = env::var("PLAYGROUND_URL").unwrap_or_default();
+    run(release_script("xtask/publish/main.mjs")?.arg(&public_url))?;
+    run(release_script("xtask/manual/main.mjs")?.arg(mdbook).arg(&public_url))?;
     // The service worker has the checksums of the files, so no later step may change one.
     run(&mut release_script("xtask/offline.mjs")?)?;
     run(&mut release_script("xtask/compress.mjs")?)?;

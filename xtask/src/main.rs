@@ -12,8 +12,8 @@
 //!   scenario of the library as its own file. A still of the home page, recorded in Chromium, appears meanwhile.
 //! - **One script with all files.** A sandboxed figure has no origin, so it gets modules only from a host with CORS
 //!   headers. On other hosts, `boot.js` starts the page from the script `packed-*.js`, which needs none.
-//! - **Other files:** a page for each scenario and each frequent question, the reference pages, the licences, and a
-//!   service worker with the checksums of all files.
+//! - **Other files:** a page for each scenario and each frequent question, the manual (an mdBook), the licences,
+//!   and a service worker with the checksums of all files.
 //!
 //! `cargo xtask packages` packs the crates of `core` and the npm package (`publish/npm`), installs them in an empty
 //! folder, and runs them there. `xtask/one-file` writes the page as one file. It is Rust, because the build script of

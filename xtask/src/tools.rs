@@ -22,6 +22,8 @@ struct Tool {
     subcommand: &'static [&'static str],
     /// The options of `cargo install`.
     options: &'static [&'static str],
+    /// True if a compiled one may go into cargo's folder, where the user's own commands find it.
+    is_shared: bool,
     /// True if conda-forge has a build of it.
     on_conda: bool,
     /// Its makers' build for this machine, by version.
@@ -35,8 +37,23 @@ const TRUNK: Tool = Tool {
     version: "0.22.1",
     subcommand: &[],
     options: &["--no-default-features", "--features", "rustls"],
+    is_shared: true,
     on_conda: true,
     archive: prebuilt::trunk,
+};
+
+/// Builds the hosted manual.
+const MDBOOK: Tool = Tool {
+    program: "mdbook",
+    package: "mdbook",
+    version: "0.5.4",
+    subcommand: &[],
+    // Its web server takes long to compile. Without it, this is not the mdBook that users expect.
+    options: &["--no-default-features", "--features", "search"],
+    is_shared: false,
+    on_conda: true,
+    // Its releases have no files with checksums.
+    archive: |_| None,
 };
 
 /// Changes the code in many ways and reports the changes that no test detects.
@@ -46,6 +63,7 @@ const CARGO_MUTANTS: Tool = Tool {
     version: "27.1.0",
     subcommand: &["mutants"],
     options: &[],
+    is_shared: true,
     on_conda: false,
     archive: |_| None,
 };
@@ -57,6 +75,7 @@ const CARGO_DENY: Tool = Tool {
     version: "0.22.3",
     subcommand: &["deny"],
     options: &[],
+    is_shared: true,
     on_conda: false,
     archive: |_| None,
 };
@@ -68,6 +87,7 @@ const LEPTOSFMT: Tool = Tool {
     version: "0.1.33",
     subcommand: &[],
     options: &[],
+    is_shared: true,
     on_conda: false,
     archive: |_| None,
 };
@@ -102,11 +122,12 @@ pub fn trunk() -> Outcome<Command> {
     let mut trunk = command(TRUNK.program);
     // The search path of the command decides which trunk runs.
     with_path(&mut trunk, &path).env("TRUNK_SKIP_VERSION_CHECK", "true");
-    if env::var_os("NO_COLOR").is_some() {
-        // Trunk accepts only `true` and `false` here; other programs accept any text.
-        trunk.env("NO_COLOR", "true");
-    }
     Ok(trunk)
+}
+
+/// The path of mdBook, or its name if it is on the search path. Installs mdBook.
+pub fn mdbook() -> Outcome<PathBuf> {
+    Ok(provide(&MDBOOK)?.unwrap_or_default().join(MDBOOK.program))
 }
 
 /// A cargo command that finds cargo-mutants. Installs cargo-mutants.
@@ -184,13 +205,15 @@ fn provide(tool: &Tool) -> Outcome<Option<PathBuf>> {
         return Ok(Some(bin));
     }
 
-    if on_path.is_none() {
+    if on_path.is_none() && tool.is_shared {
         cargo_install(tool.package, tool.version, tool.options, None)?;
         return Ok(Some(cargo_bin()));
     }
 
-    let found = version_on_path.unwrap_or_else(|| "of unknown version".into());
-    println!("{0} {found} stays. {0} {1} goes into target/tools.", tool.program, tool.version);
+    if on_path.is_some() {
+        let found = version_on_path.unwrap_or_else(|| "of unknown version".into());
+        println!("{0} {found} stays. {0} {1} goes into target/tools.", tool.program, tool.version);
+    }
     cargo_install(tool.package, tool.version, tool.options, Some(&folder))?;
     Ok(Some(bin))
 }
