@@ -155,13 +155,18 @@ const ROWS: &[(&str, &str, &str)] = &[
     ("figure-7-f", LOGS, "§5.3, Figure 7"),
 ];
 
-/// Returns all scenarios in the order of the library.
+/// Returns all scenarios in the order of the library, without the [`fixes`].
 pub fn entries() -> Vec<Entry> {
     let entries_of = |list: &'static [Shipped], kind: Kind| list.iter().filter_map(move |shipped| entry(shipped, kind));
     entries_of(scenarios::SHIPPED, Kind::Shown)
         .chain(entries_of(scenarios::EXERCISES, Kind::Exercise))
         .chain(entries_of(scenarios::BROKEN, Kind::Broken))
         .collect()
+}
+
+/// Returns the stories that repair the fault of another one.
+pub fn fixes() -> Vec<Entry> {
+    scenarios::FIXES.iter().filter_map(|shipped| entry(shipped, Kind::Shown)).collect()
 }
 
 fn entry(shipped: &'static Shipped, kind: Kind) -> Option<Entry> {
@@ -178,6 +183,10 @@ fn entry(shipped: &'static Shipped, kind: Kind) -> Option<Entry> {
 pub(crate) fn topic_and_sections(name: &str) -> Option<(&'static str, &'static str)> {
     if let Some((_, topic, sections)) = ROWS.iter().find(|(scenario, ..)| *scenario == name) {
         return Some((topic, sections));
+    }
+
+    if let Some(faulty) = name.strip_suffix("-fixed") {
+        return topic_and_sections(faulty);
     }
 
     // Any other scenario has the name of its bug.
@@ -231,6 +240,7 @@ mod tests {
     fn every_scenario_of_the_shelf_has_its_topic_and_sections() {
         let all = entries();
         assert_eq!(all.len(), scenarios::SHIPPED.len() + scenarios::EXERCISES.len() + scenarios::BROKEN.len());
+        assert_eq!(fixes().len(), scenarios::FIXES.len());
         for entry in &all {
             assert!(ABOUT.contains(&entry.topic), "{}: {}", entry.shipped.name, entry.topic);
             for section in &entry.sections {

@@ -3,7 +3,9 @@
 //!
 //! A text is first matched against the exact phrases of known problems. Only a text without such a phrase is compared
 //! by its words, in the [`Index`]. A result either *fits* the text or is only *near* it, and there can be none at all.
+//! A text that repeats a question or a title of the library always finds this first.
 
+mod titles;
 mod complaints;
 mod cues;
 mod index;
@@ -14,11 +16,13 @@ mod overlap;
 use raft_sim_traces::problems::{LogDiagnosis, Phrases, Problem};
 
 use crate::answers::{Answer, first_sentence};
-use crate::catalogue::{Entry, entries};
+use crate::catalogue::{Entry, entries, fixes};
 use crate::words::denies;
 
 pub use index::Index;
 use index::Ranked;
+use titles::{Titled, Titles};
+pub use titles::{opening_question, wording};
 
 /// The maximum number of lines of a question. A longer text is a log.
 const MAX_QUESTION_LINES: usize = 3;
@@ -61,6 +65,9 @@ const REPORT: Threshold = Threshold { sameness: 0.92, shared_words: 4 };
 pub struct Library {
     /// The scenarios.
     pub entries: Vec<Entry>,
+    /// The stories with a fix. The index lacks them, because each would repeat the result of its faulty story.
+    fixes: Vec<Entry>,
+    titles: Titles,
     index: Index,
     phrases: Phrases,
 }
@@ -88,9 +95,16 @@ pub struct Hit<'a> {
 impl Library {
     /// Reads all texts. This takes some milliseconds.
     pub fn new() -> Library {
+        Library::translated(str::to_owned)
+    }
+
+    /// Reads all texts, and the titles and questions also as `translate` gives them in the reader's language.
+    pub fn translated(translate: impl Fn(&str) -> String) -> Library {
         let entries = entries();
-        let index = Index::new(&entries, str::to_owned);
-        Library { entries, index, phrases: Phrases::default() }
+        let fixes = fixes();
+        let titles = Titles::new(&Vec::from_iter(entries.iter().chain(&fixes)), &translate);
+        let index = Index::new(&entries, translate);
+        Library { entries, fixes, titles, index, phrases: Phrases::default() }
     }
 
     /// Returns the scenarios that fit a question, a name of the paper, a symptom or the lines of a log, the best first.
@@ -98,11 +112,38 @@ impl Library {
         self.search(question).into_iter().filter_map(|hit| hit.found).collect()
     }
 
+    /// Returns the answers and the scenarios whose question or title a text repeats.
+    pub fn titled(&self, text: &str) -> Vec<Found<'_>> {
+        let found = |owner| match owner {
+            Titled::Answer(name) => self.answer(name),
+            Titled::Scenario(name) => {
+                let entry = self.entries.iter().chain(&self.fixes).find(|entry| entry.shipped.name == name)?;
+                Some(Found { entry, answer: None })
+            }
+        };
+
+        let mut titled: Vec<Found> = Vec::new();
+        for found in self.titles.owners(text).filter_map(found) {
+            if found.adds_to(&titled) {
+                titled.push(found);
+            }
+        }
+        titled
+    }
+
     /// Returns the known problems that the lines of a text name, or else the scenarios that fit its words.
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
+        // A title comes before the known problems, because it can quote a line of a log.
+        let titled = self.titled(text);
+        if !titled.is_empty() {
+            let mut others = self.by_words(text.trim());
+            others.retain(|hit| hit.found.is_none_or(|found| found.adds_to(&titled)));
+            let hit = |found: &_| Hit { diagnosis: None, found: Some(*found), fits: true };
+            return titled.iter().map(hit).chain(others).collect();
+        }
+
         let problems = self.phrases.of_lines(text.lines());
-        // A frequent question can quote a line of a log, and must still find its own answer by its words.
-        if (problems.is_empty() || is_frequent(text.trim())) && text.trim().lines().count() <= MAX_QUESTION_LINES {
+        if problems.is_empty() && text.trim().lines().count() <= MAX_QUESTION_LINES {
             return self.by_words(text.trim());
         }
 
@@ -114,8 +155,8 @@ impl Library {
         problems.into_iter().map(hit).collect()
     }
 
-    /// Returns the scenarios with the words of a text. An answer comes before them if the text has its cues, or if no
-    /// scenario fits a known complaint such as "the cluster has no leader".
+    /// Returns the scenarios with the words of a text. An answer comes before them if the text has its cues, or is a
+    /// known complaint such as "the cluster has no leader" that is bare or fits no scenario.
     fn by_words(&self, text: &str) -> Vec<Hit<'_>> {
         let lowercase = text.to_lowercase();
         let ranking = self.index.rank(text, |_| true).into_iter();
@@ -140,7 +181,7 @@ impl Library {
         }
 
         let best_fits = hits.first().is_some_and(|hit| hit.fits);
-        if let Some(found) = overriding_answer(text, &lowercase, best_fits).and_then(|name| self.answer(name)) {
+        if let Some(found) = overriding_answer(&lowercase, best_fits).and_then(|name| self.answer(name)) {
             hits.retain(|hit| hit.found.is_none_or(|other| other.entry.shipped.name != found.entry.shipped.name));
             hits.insert(0, Hit { diagnosis: None, found: Some(found), fits: true });
         }
@@ -166,23 +207,18 @@ impl Library {
 }
 
 /// Returns the name of the answer that comes before the scenarios with the words of a text.
-fn overriding_answer(text: &str, lowercase: &str, has_fitting_scenario: bool) -> Option<&'static str> {
-    // A text that names a product is an operator's, and a frequent question finds its answer by its words.
-    let may_be_of_exam = !has_any(lowercase, &PRODUCTS) && !is_frequent(text);
+fn overriding_answer(lowercase: &str, has_fitting_scenario: bool) -> Option<&'static str> {
+    // A text that names a product is an operator's.
+    let may_be_of_exam = !has_any(lowercase, &PRODUCTS);
     if may_be_of_exam && let Some(name) = cues::subject(lowercase) {
         return Some(name);
     }
-    if has_fitting_scenario {
-        return None;
+    if let Some(complaint) = complaints::find(lowercase)
+        && (complaint.is_bare || !has_fitting_scenario)
+    {
+        return Some(complaint.answer);
     }
-
-    let complaint = complaints::answer_name(lowercase);
-    if may_be_of_exam { complaint.or_else(|| cues::topic(lowercase)) } else { complaint }
-}
-
-/// Returns true if a text is exactly the question of an answer.
-fn is_frequent(text: &str) -> bool {
-    crate::answers::answers().iter().any(|answer| answer.question == text)
+    if may_be_of_exam && !has_fitting_scenario { cues::topic(lowercase) } else { None }
 }
 
 /// Decides which kind of text this is. The more it resembles an operator's report of a failure, the stricter its
@@ -193,7 +229,7 @@ fn threshold(lowercase: &str) -> Threshold {
 
     let first_word = lowercase.split_whitespace().next().unwrap_or_default();
     let starts_as_question = QUESTION_STARTS.split(' ').any(|word| word == first_word);
-    if starts_as_question || lowercase.contains('?') || lowercase.contains("how to ") {
+    if starts_as_question || lowercase.contains(['?', '？']) || lowercase.contains("how to ") {
         return if names_product && is_failure { STATEMENT } else { QUESTION };
     }
 
@@ -246,6 +282,12 @@ impl Hit<'_> {
 }
 
 impl Found<'_> {
+    /// Returns true if this has a scenario or an answer that the earlier results lack.
+    fn adds_to(self, earlier: &[Found<'_>]) -> bool {
+        let mut of_same_scenario = earlier.iter().filter(|other| other.entry.shipped.name == self.entry.shipped.name);
+        of_same_scenario.all(|other| self.answer.is_some() && self.answer != other.answer)
+    }
+
     /// Returns the answer, or what the scenario shows.
     pub fn text(&self) -> &str {
         self.answer.map_or(first_sentence(&self.entry.about), |answer| answer.text)

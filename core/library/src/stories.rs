@@ -46,8 +46,7 @@ pub const TOPICS: [Topic; 11] = [
 impl Topic {
     /// Returns the topic of a story or an exercise.
     pub fn of(scenario: &str) -> Option<Topic> {
-        let (title, _) = catalogue::topic_and_sections(scenario)
-            .or_else(|| catalogue::topic_and_sections(scenario.strip_suffix("-fixed")?))?;
+        let (title, _) = catalogue::topic_and_sections(scenario)?;
         TOPICS.into_iter().find(|topic| topic.title == title)
     }
 

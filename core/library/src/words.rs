@@ -66,7 +66,9 @@ static GROUPS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
 });
 
 /// Chinese words of the field with their English meaning. Question words have none.
-const CHINESE: &str = include_str!("../chinese.txt");
+static CHINESE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+    include_str!("../chinese.txt").lines().map(|line| line.split_once(' ').unwrap_or((line, ""))).collect()
+});
 
 /// The most parts of a name that also count as one word.
 const MAX_JOINED_PARTS: usize = 3;
@@ -75,13 +77,15 @@ const MAX_JOINED_PARTS: usize = 3;
 /// `next_index` or `pre-vote` is one word, and each of its parts is another. Chinese words become English ones.
 pub fn words(text: &str) -> Vec<String> {
     let mut list = WordList { words: Vec::new(), previous: None };
-    for token in text.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c)) {
+    for token in in_english(text).split(|c: char| !c.is_alphanumeric() && !"._-".contains(c)) {
         let token = token.trim_matches(['.', '_', '-']);
 
         // A dot joins the numbers of a section and separates everything else.
         let is_number = !token.is_empty() && token.bytes().all(|b| b.is_ascii_digit() || b == b'.');
         if is_number {
             list.add_number(token);
+        } else if token.starts_with(is_ideograph) {
+            list.add_pairs(token);
         } else {
             for name in token.split('.') {
                 list.add_name(name);
@@ -89,6 +93,29 @@ pub fn words(text: &str) -> Vec<String> {
         }
     }
     list.words
+}
+
+/// Replaces the known Chinese words of a text by English ones. Chinese has no spaces, even around a name such as
+/// `nextIndex`, so they are added: `Raft和Paxos的日志` has the words `Raft Paxos log`.
+pub fn in_english(mut text: &str) -> String {
+    let mut english = String::new();
+    while let Some(first) = text.chars().next() {
+        if is_ideograph(first)
+            && let Some((chinese, meaning)) = longest_chinese_prefix(text)
+        {
+            english.extend([" ", meaning, " "]);
+            text = &text[chinese.len()..];
+            continue;
+        }
+
+        let changes_script = english.ends_with(is_ideograph) != is_ideograph(first);
+        if changes_script {
+            english.push(' ');
+        }
+        english.push(first);
+        text = &text[first.len_utf8()..];
+    }
+    english
 }
 
 struct WordList {
@@ -120,33 +147,16 @@ impl WordList {
         }
 
         for part in parts {
-            if part.chars().any(is_ideograph) {
-                self.add_chinese(&part);
-            } else if let Some(word) = normalise(&part) {
+            if let Some(word) = normalise(&part) {
                 self.words.push(word.clone());
                 self.previous = Some(word);
             }
         }
     }
 
-    /// Adds the English meaning of a text without spaces. Unknown characters become pairs.
-    fn add_chinese(&mut self, mut text: &str) {
-        let mut unknown = Vec::new();
-        while let Some(first) = text.chars().next() {
-            if let Some((chinese, english)) = longest_chinese_prefix(text) {
-                self.add_pairs(&unknown);
-                unknown.clear();
-                self.words.extend(words(english));
-                text = &text[chinese.len()..];
-            } else {
-                unknown.push(first);
-                text = &text[first.len_utf8()..];
-            }
-        }
-        self.add_pairs(&unknown);
-    }
-
-    fn add_pairs(&mut self, characters: &[char]) {
+    /// Adds each two adjacent characters of unknown Chinese words, whose boundaries nothing shows.
+    fn add_pairs(&mut self, chinese: &str) {
+        let characters: Vec<char> = chinese.chars().collect();
         self.words.extend(characters.windows(2).map(|pair| pair.iter().collect::<String>()));
     }
 }
@@ -205,13 +215,12 @@ fn parts(name: &str) -> Vec<String> {
 
 /// Returns the longest known Chinese word with which a text starts, and its English meaning.
 fn longest_chinese_prefix(text: &str) -> Option<(&'static str, &'static str)> {
-    let dictionary = CHINESE.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
-    let prefixes = dictionary.filter(|(word, _)| text.starts_with(word) && !word.is_empty());
+    let prefixes = CHINESE.iter().copied().filter(|(word, _)| text.starts_with(word) && !word.is_empty());
     prefixes.max_by_key(|(word, _)| word.len())
 }
 
 /// Returns true for a character of the CJK blocks, whose scripts have no spaces between words.
-fn is_ideograph(c: char) -> bool {
+pub fn is_ideograph(c: char) -> bool {
     ('\u{2e80}'..'\u{ac00}').contains(&c)
 }
 
@@ -326,6 +335,19 @@ mod tests {
         assert_eq!(words("领导者的日志"), words("leader log"));
         assert_eq!(words("选民"), ["选民"], "an unknown word stays");
         assert_eq!(words("why is the, of?"), [""; 0]);
+    }
+
+    #[test]
+    fn english_words_and_numbers_need_no_spaces_in_chinese() {
+        for (chinese, english) in [
+            ("Raft和Paxos有什么区别", "Paxos"),
+            ("nextIndex是什么", "nextIndex"),
+            ("为什么需要no-op日志", "no-op log"),
+            ("图8", "Figure 8"),
+            ("选民leader选民", "选民 leader 选民"),
+        ] {
+            assert_eq!(words(chinese), words(english), "{chinese}");
+        }
     }
 
     #[test]

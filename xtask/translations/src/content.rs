@@ -15,8 +15,8 @@ const STATEMENTS: [&str; 13] = [
 ];
 
 /// The keywords of a course or of `answers.txt` whose remaining line is a text.
-const KEYWORDS: [&str; 11] =
-    ["title", "about", "part", "end", "lesson", "extra", "rule", "paper", "hint", "ask", "say"];
+const KEYWORDS: [&str; 13] =
+    ["title", "about", "part", "end", "lesson", "extra", "rule", "paper", "hint", "ask", "say", "many", "but"];
 
 /// The fields of a log problem that hold texts: see `core/traces/problems/README.md`.
 const PROBLEM_FIELDS: [&str; 3] = ["proves", "causes", "checks"];

@@ -102,7 +102,8 @@ struct AnswerMatch<'index, 'query> {
 }
 
 impl Index {
-    /// Reads the texts of the catalogue, in English and as `translate` gives them in the reader's language.
+    /// Reads the texts of the catalogue, and its titles and questions also as `translate` gives them in the reader's
+    /// language.
     pub fn new(entries: &[Entry], translate: impl Fn(&str) -> String) -> Index {
         let answers = answers();
         let mut reader = LineReader { translate: &translate, lines: Vec::new() };
@@ -239,7 +240,7 @@ struct RawLine {
 
 impl LineReader<'_> {
     fn add_scenario(&mut self, source: Source, entry: &Entry) {
-        self.add_text(source, TITLE_WEIGHT, &entry.title);
+        self.add_title(source, &entry.title);
         for symptom in &entry.symptoms {
             self.add_text(source, TITLE_WEIGHT, symptom);
         }
@@ -259,7 +260,7 @@ impl LineReader<'_> {
     }
 
     fn add_answer(&mut self, source: Source, answer: &Answer) {
-        self.add_text(source, TITLE_WEIGHT, answer.question);
+        self.add_title(source, answer.question);
         for wording in &answer.wordings {
             self.add_text(source, TITLE_WEIGHT, wording);
         }
@@ -268,11 +269,20 @@ impl LineReader<'_> {
         }
     }
 
-    /// Adds a line for each part between the commas of a text, and of its translation.
-    fn add_text(&mut self, source: Source, weight: f32, english: &str) {
+    /// Adds a title or a question with its translation. Other texts stay English: in Chinese, they would add so many
+    /// accidental pairs of characters that fewer scenarios fit a question.
+    fn add_title(&mut self, source: Source, english: &str) {
+        self.add_text(source, TITLE_WEIGHT, english);
+
         let translation = (self.translate)(english);
-        let versions: &[&str] = if translation == english { &[english] } else { &[english, &translation] };
-        for part in versions.iter().flat_map(|text| text.split(", ")) {
+        if translation != english {
+            self.add_text(source, TITLE_WEIGHT, &translation);
+        }
+    }
+
+    /// Adds a line for each part between the commas of a text.
+    fn add_text(&mut self, source: Source, weight: f32, text: &str) {
+        for part in text.split(", ") {
             let question_words = question_words(part);
             self.lines.push(RawLine { source, weight, words: words(part), question_words, denies: denies(part) });
         }

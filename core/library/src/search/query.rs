@@ -5,7 +5,7 @@
 //! word is *unknown*: it adds to the value of the question, but nothing can match it.
 
 use super::vocabulary::{Vocabulary, WordId, is_product};
-use crate::words::{denies, joined_neighbours, question_words, words};
+use crate::words::{denies, is_ideograph, joined_neighbours, question_words, words};
 
 const UNKNOWN_WORD_VALUE: f32 = 4.0;
 
@@ -136,7 +136,8 @@ fn terms_of(word: &str, vocabulary: &Vocabulary) -> Vec<QueryTerm> {
     if word.contains('.') {
         return Vec::from_iter(exact(vocabulary.starting_with(&[word, "."].concat())));
     }
-    if word.len() < MIN_LENGTH_FOR_GUESS || word.bytes().any(|byte| byte.is_ascii_digit()) {
+    // Two pairs of Chinese characters that differ in one are different words.
+    if word.len() < MIN_LENGTH_FOR_GUESS || word.chars().any(|c| c.is_ascii_digit() || is_ideograph(c)) {
         return Vec::new();
     }
 

@@ -142,7 +142,7 @@ fn the_first_result_answers_the_question_or_there_is_none() {
 #[test]
 fn a_few_shared_words_bring_no_answer_to_another_question() {
     let library = Library::new();
-    for question in ["all nodes down", "two majorities", "snapshot and log", "read your own writes"] {
+    for question in ["two majorities", "snapshot and log", "read your own writes"] {
         assert_eq!(library.ask(question)[0].answer.map(|answer| answer.name), None, "{question}");
     }
 }
