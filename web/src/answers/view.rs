@@ -3,38 +3,20 @@
 
 use leptos::prelude::*;
 use raft_library::answers::{Answer, answers};
-use raft_library::scenarios;
+use raft_sim_scenario::text::Text;
 
+use super::shown::WHY_NOT;
 use super::text as texts;
 use crate::components::sentence::PointingSentence;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::state::activity::{ABOUT, Layout, ShownAnswer};
+use crate::state::activity::Layout;
 use crate::state::answer_link::{moment_route, with_answer};
 use crate::state::app_state::{Page, use_page};
 use crate::state::chapter_link;
 use crate::state::course::Course;
 use crate::state::lesson_text;
 use crate::text::language::t;
-
-/// The end of the name of an answer that refutes what many people think.
-const WHY_NOT: &str = ".why-not";
-
-/// Returns the answer that a URL names. For [`ABOUT`], that is the title and the description of the library scenario.
-pub fn find(name: &str, library_scenario: Option<&'static str>) -> Option<ShownAnswer> {
-    if name == ABOUT {
-        let shipped = scenarios::find(library_scenario?)?;
-        let header = |keyword| shipped.text.lines().find_map(|line| line.strip_prefix(keyword)).unwrap_or_default();
-        let lesson = Course::first().number(shipped.name);
-        return Some(ShownAnswer { name: name.into(), question: header("title "), text: header("about "), lesson });
-    }
-
-    let refuted = name.strip_suffix(WHY_NOT);
-    let answer = answers().into_iter().find(|answer| answer.name == refuted.unwrap_or(name))?;
-    let text = if refuted.is_some() { answer.correction } else { answer.text };
-    let lesson = Course::first().number(answer.moment.scenario);
-    Some(ShownAnswer { name: name.into(), question: answer.question, text, lesson })
-}
 
 /// Opens the run that refutes what many people think.
 fn refute(page: Page, answer: &Answer) {
@@ -55,11 +37,11 @@ pub fn AnswerParts() -> impl IntoView {
                     {t(shown.question)}
                 </h2>
                 <AnswerText words=shown.text />
-                <CommonBelief answer=shown.text />
+                <CommonBelief name=shown.name />
             </div>
         })
     };
-    let to_chapter = move || page.answer.get().map(|shown| view! { <ToChapterButton shown /> });
+    let to_chapter = move || page.answer.get().map(|shown| view! { <ToChapterButton lesson=shown.lesson /> });
     let has_no_story = move || {
         page.version.track();
         !page.can_open_in_viewer()
@@ -80,22 +62,22 @@ pub fn AnswerParts() -> impl IntoView {
 
 /// The text of an answer. While the run is paused, the picture dims everything that it does not name.
 #[component]
-fn AnswerText(words: &'static str) -> impl IntoView {
+fn AnswerText(words: Text) -> impl IntoView {
     let page = use_page();
     let is_paused = Memo::new(move |_| !page.playing.get());
 
     view! {
         <p>
-            <PointingSentence text=move || words leads=is_paused />
+            <PointingSentence text=move || words.clone() leads=is_paused />
         </p>
     }
 }
 
 /// The belief that many people have instead of an answer, and the button that shows why it is wrong.
 #[component]
-fn CommonBelief(answer: &'static str) -> impl IntoView {
+fn CommonBelief(name: String) -> impl IntoView {
     let page = use_page();
-    let answer = answers().into_iter().find(|known| known.text == answer && !known.belief.is_empty())?;
+    let answer = answers().into_iter().find(|known| known.name == name && !known.belief.is_empty())?;
     let belief = texts::many_think(answer.belief);
 
     Some(view! {
@@ -110,9 +92,9 @@ fn CommonBelief(answer: &'static str) -> impl IntoView {
 
 /// The button that leads to the lesson that explains the answer.
 #[component]
-fn ToChapterButton(shown: ShownAnswer) -> impl IntoView {
+fn ToChapterButton(lesson: Option<usize>) -> impl IntoView {
     let page = use_page();
-    let lesson = shown.lesson?;
+    let lesson = lesson?;
     let words = t(lesson_text::open(lesson, Course::first().chapter_count()));
     let go = move |_| chapter_link::go(page, lesson);
     Some(view! { <button on:click=go>{words}</button> })
@@ -133,7 +115,7 @@ pub fn AnswerNotice() -> impl IntoView {
                 <b>{t(shown.question)}</b>
                 <CloseButton name="Dismiss" close=move || page.change_sandbox(|sandbox| sandbox.answer = None) />
                 <AnswerText words=shown.text />
-                <ToChapterButton shown />
+                <ToChapterButton lesson=shown.lesson />
             </div>
         })
     };

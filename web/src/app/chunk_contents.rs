@@ -46,7 +46,7 @@ split_functions! {
         task = tasks::tool_task;
         command = commands::tool_command;
         open_overlay = dialogs::open_overlay;
-        find_answer = answers::view::find;
+        find_answer = answers::shown::find;
         recognise_story = recognise;
         find_trial = Trial::find;
         compare_clusters = |page, contrast| compare::view::show(page, compare::comparison::Pairing::Contrast(contrast));

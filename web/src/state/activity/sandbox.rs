@@ -6,6 +6,7 @@
 
 use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::Route;
+use raft_sim_scenario::text::Text;
 
 use super::is_stop_of_story;
 
@@ -156,7 +157,7 @@ pub struct ShownAnswer {
     /// The question.
     pub question: &'static str,
     /// The answer.
-    pub text: &'static str,
+    pub text: Text,
     /// The lesson that explains it, from 1.
     pub lesson: Option<usize>,
 }

@@ -29,7 +29,7 @@ fn level() -> Activity {
 }
 
 fn answer(name: String) -> ShownAnswer {
-    ShownAnswer { name, question: "Why?", text: "Because.", lesson: None }
+    ShownAnswer { name, question: "Why?", text: "Because.".into(), lesson: None }
 }
 
 fn opened(url: &str, run: RunKind, is_embed: bool) -> Activity {

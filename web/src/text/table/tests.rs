@@ -56,6 +56,14 @@ fn translations(file: &Path) -> Vec<(String, String)> {
     entries.map(|entry| (entry.msgid().into(), entry.msgstr().expect("no plural").into())).collect()
 }
 
+impl Table {
+    /// Returns the table of the Chinese catalog.
+    pub(crate) fn chinese() -> Table {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/lang/zh-Hans.po");
+        Table { rows: translations(&file).into_iter().collect(), plural: None }
+    }
+}
+
 /// A table with an error would leave the whole page in English.
 #[test]
 fn each_translation_is_a_valid_row() {

@@ -20,7 +20,7 @@ fn full() -> Sandbox {
         trial: None,
         mode: AUTO,
         library_scenario: Some("terms"),
-        answer: Some(ShownAnswer { name: "term".into(), question: "Why?", text: "Because.", lesson: None }),
+        answer: Some(ShownAnswer { name: "term".into(), question: "Why?", text: "Because.".into(), lesson: None }),
         typed_rule: Some("voters / 2".into()),
         saved_story: Some("draft".into()),
         back: Some(Box::new(route("#lesson=copies&stop=3"))),
