@@ -45,6 +45,42 @@ test("the arrow keys choose another answer", async (t) => {
   assert.equal(await answers.getByRole("option").nth(1).getAttribute("aria-selected"), "true");
 });
 
+test("the arrow keys keep the chosen row in view", async (t) => {
+  const page = await openPage(t, { paused: true });
+  await page.setViewportSize({ width: 1000, height: 340 });
+  await page.getByRole("combobox", { name: /^Ask a question/ }).fill("why is raft safe");
+  const list = page.locator(".question-results");
+  await list.getByRole("option").nth(2).waitFor();
+  assert.ok(await list.evaluate((box) => box.scrollHeight > box.clientHeight + 40), "some rows are out of view");
+
+  // The choice wraps around to the last row, and then back to the first.
+  for (const key of ["ArrowUp", "ArrowDown"]) {
+    await page.keyboard.press(key);
+    await page.waitForFunction(() => {
+      const box = document.querySelector(".question-results").getBoundingClientRect();
+      const title = document.querySelector(".question-results [aria-selected=true] b").getBoundingClientRect();
+      return title.top >= box.top && title.bottom <= box.bottom;
+    });
+  }
+  assert.equal(await list.getByRole("option").first().getAttribute("aria-selected"), "true");
+});
+
+test("a title finds itself, also after a change of the language", async (t) => {
+  const page = await openPage(t, { paused: true });
+  const field = page.getByRole("search").getByRole("combobox");
+  const first = page.locator(".question-results").getByRole("option").first();
+  await field.fill("Who may lead");
+  await first.getByText(/^Chapter \d+ of 21 · Who may lead$/).waitFor();
+  await field.blur();
+
+  await page.keyboard.press("?");
+  await page.getByRole("combobox", { name: "Language" }).selectOption("zh-Hans");
+  await page.getByRole("heading", { name: "图例与按键" }).waitFor();
+  await page.keyboard.press("Escape");
+  await field.fill("服务器会说谎吗？");
+  await first.getByText("服务器会说谎吗？").waitFor();
+});
+
 test("a line of a log opens its run, with the fix and the reader's own numbers beside it", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   const answers = await ask(page, LINE);
@@ -127,7 +163,7 @@ test("an answer leads to the lesson that explains it", async (t) => {
   await page.keyboard.press("Enter");
   const answer = page.getByRole("region", { name: "Answer" });
   await answer.getByRole("button", { name: "Show why not" }).click();
-  await answer.getByText(/^Here a leader counts the copies/).waitFor();
+  await answer.getByText(/^Many people think that an entry on a majority can never be lost\. Here a leader counts/).waitFor();
   await button(page, "Open chapter 12").click();
   await page.getByRole("region", { name: /^Chapter 12 of 21/ }).waitFor();
 });

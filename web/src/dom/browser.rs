@@ -82,6 +82,11 @@ pub fn enter(selector: &'static str) {
     });
 }
 
+/// Scrolls to an element, as little as necessary.
+pub fn scroll_to(element: &Element) {
+    js::call(element, "scrollIntoView", &[js::object(&[("block", "nearest".into())])]);
+}
+
 /// Focuses an element. SVG elements can have the focus, too, but are not `HtmlElement`s.
 pub fn focus_on(element: &Element) {
     if let Some(html) = element.dyn_ref::<HtmlElement>() {

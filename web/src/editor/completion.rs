@@ -9,7 +9,7 @@ use raft_sim_scenario::Help;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 
-use super::field::{Placement, scroll_to};
+use super::field::Placement;
 use super::text as texts;
 use super::view::Editor;
 use crate::dom::{browser, scheduler};
@@ -155,7 +155,7 @@ fn select(list: RwSignal<Completions>, index: usize) {
     list.update(|list| list.active = Some(index));
     scheduler::soon(move || {
         if let Some(option) = browser::by_id(&option_id(index)) {
-            scroll_to(&option);
+            browser::scroll_to(&option);
         }
     });
 }

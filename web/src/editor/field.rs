@@ -211,7 +211,7 @@ impl Field {
         }
 
         if let Some(message) = browser::by_id(message_id) {
-            scroll_to(&message);
+            browser::scroll_to(&message);
         }
         self.reveal(self.cursor_line());
     }
@@ -360,11 +360,6 @@ fn ColouredLine(line: String, error: Option<ParseError>) -> impl IntoView {
 
     let class = if error.is_some() { "ed-line bad" } else { "ed-line" };
     view! { <div class=class>{pieces(&line, error.as_ref()).into_iter().map(span).collect_view()}</div> }
-}
-
-/// Scrolls as little as necessary.
-pub(crate) fn scroll_to(element: &Element) {
-    js::call(element, "scrollIntoView", &[js::object(&[("block", "nearest".into())])]);
 }
 
 fn class_name(class: Class) -> &'static str {

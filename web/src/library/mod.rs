@@ -4,6 +4,7 @@ pub mod next_story;
 pub mod search;
 pub mod search_text;
 pub mod text;
+mod titles;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
 #[cfg(target_arch = "wasm32")]
@@ -108,12 +109,10 @@ pub fn chapters(topic: Topic) -> Vec<(Text, Place)> {
 
 /// Returns the levels of a topic, then its exercises, then its rules to write.
 pub fn practice(topic: Topic) -> Vec<(Text, Place)> {
-    let title = |source: &'static str| source.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or_default();
-
     let related_levels = topic.related(Related::Level);
     let levels = levels::NAMES.iter().copied().filter(|name| related_levels.contains(name)).filter_map(|name| {
         let n = levels::number(name)?;
-        let title = title(levels::source(name)?);
+        let title = title_in(levels::source(name)?);
         Some((raft_sim_scenario::text!("Level {n}: {title}", n, title), Place::Level(name.into())))
     });
 
@@ -122,9 +121,14 @@ pub fn practice(topic: Topic) -> Vec<(Text, Place)> {
         .iter()
         .chain(scenarios::RULES)
         .filter(|exercise| related_exercises.contains(&exercise.name))
-        .map(|exercise| (title(exercise.text).into(), Place::Demo(exercise.name.into())));
+        .map(|exercise| (title_in(exercise.text).into(), Place::Demo(exercise.name.into())));
 
     levels.chain(exercises).collect()
+}
+
+/// Returns the title in the text of a scenario or a level.
+fn title_in(source: &'static str) -> &'static str {
+    source.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or_default()
 }
 
 /// Returns the frequent questions that a story of this topic answers.

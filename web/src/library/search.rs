@@ -5,13 +5,14 @@ use raft_library::answers::{Answer, first_sentence};
 use raft_library::bottleneck::{self, Obstacle};
 use raft_library::search::{Found, Hit, Library};
 use raft_library::trials::{self, Trial};
-use raft_sim_engine::share_link::route::Route;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::world::World;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::problems::Advice;
 
 use super::search_text as texts;
+use super::titles::TitleQuery;
 use crate::text::glossary;
 
 /// The maximum number of scenarios below the field.
@@ -46,7 +47,7 @@ pub struct Offer {
 
 impl Offer {
     /// Returns a row that is not about a line of a log.
-    fn new(title: Text, text: Text, opens: Opens) -> Offer {
+    pub(super) fn new(title: Text, text: Text, opens: Opens) -> Offer {
         Offer { title, text, line: None, advice: None, opens }
     }
 
@@ -63,8 +64,8 @@ pub enum Opens {
     Answer(&'static str),
     /// A scenario of the page.
     Scenario(&'static str),
-    /// A trial, by its name.
-    Trial(&'static str),
+    /// A trial, a chapter, a level, a rule to write, or a section of the library.
+    Place(Place),
     /// A link, or the text of a scenario.
     Given(String),
     /// The check of a log.
@@ -91,16 +92,15 @@ pub fn tool_for(answer: &Answer) -> Option<Opens> {
     }
 }
 
-/// Returns the rows for a query, the best first. No row means that nothing was found.
-pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> Vec<Offer> {
+/// Returns the rows for a query, the best first. No row means that nothing was found. `about_run` is the
+/// [`speed_offer`] for the open run.
+pub fn offers(library: &Library, query: &str, about_run: Option<Offer>, translate: fn(Text) -> String) -> Vec<Offer> {
     let query = query.trim();
     if Route::is_link(query) || scenario::has_opening(query) {
         return vec![Offer::action(texts::OPEN, Opens::Given(query.into()))];
     }
 
     let hits = library.search(query);
-    // A hit that *fits* answers the query. Any other is only related to it.
-    let has_answer = hits.first().is_some_and(|hit| hit.fits);
     let mut offers: Vec<Offer> = Vec::new();
     for hit in hits.iter().take(MAX_RESULTS) {
         let is_first = offers.is_empty();
@@ -109,9 +109,21 @@ pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> 
         }
     }
 
-    // Trials follow an answer, and come before scenarios that have only some of the words.
+    // The rows whose title the query repeats are set aside, so that no other row gets before them.
+    let titles = TitleQuery::new(query, translate);
+    let mut titled: Vec<Offer> = offers.drain(..library.titled(query).len().min(offers.len())).collect();
+    // A hit that *fits* answers the query, and any other is only related to it. After a title, the rest is no answer.
+    let has_answer = titled.is_empty() && hits.first().is_some_and(|hit| hit.fits);
+    for place in titles.places() {
+        if !titled.iter().any(|row| row.title == place.title) {
+            titled.push(place);
+        }
+    }
+
+    // Levels and trials follow an answer, and come before scenarios that have only some of the words.
+    let trials = trials::search(query).into_iter().map(trial_offer).filter(|trial| !titled.contains(trial));
     let position = usize::from(has_answer);
-    offers.splice(position..position, trials::search(query).into_iter().map(trial_offer));
+    offers.splice(position..position, titles.level().into_iter().chain(trials));
 
     if let Some(definition) = glossary::look_up(query, translate) {
         // The definition comes first, unless the first row is a written answer to the query.
@@ -128,7 +140,7 @@ pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> 
     if query.contains('\n') {
         offers.push(Offer::action(texts::CHECK_LOG, Opens::Log(query.into())));
     }
-    offers
+    titled.into_iter().chain(about_run).chain(offers).collect()
 }
 
 /// Returns the row for a known problem in a line of a log.
@@ -185,9 +197,9 @@ fn term_offer(definition: &glossary::Definition) -> Offer {
     Offer::new(title, definition.means.into(), Opens::Scenario(definition.story))
 }
 
-fn trial_offer(trial: &'static Trial) -> Offer {
+pub(super) fn trial_offer(trial: &'static Trial) -> Offer {
     let title = scenario::text!("Try this: {title}", title = trial.title);
-    Offer::new(title, trial.about.into(), Opens::Trial(trial.name))
+    Offer::new(title, trial.about.into(), Opens::Place(Place::Trial(trial.name.into())))
 }
 
 #[cfg(test)]
@@ -195,7 +207,7 @@ mod tests {
     use super::*;
 
     fn offers(library: &Library, text: &str) -> Vec<Offer> {
-        super::offers(library, text, String::from)
+        super::offers(library, text, None, String::from)
     }
 
     #[test]
@@ -239,7 +251,7 @@ mod tests {
             let is_whole = text.starts_with("What happens to a leader") && text.ends_with("can commit.");
             if is_whole { "会怎样？网络分区了。其余。".into() } else { text.into() }
         }
-        let rows = super::offers(&Library::new(), "脑裂", chinese);
+        let rows = super::offers(&Library::new(), "脑裂", None, chinese);
         assert_eq!(rows[0].text.as_str(), "会怎样？网络分区了。");
     }
 
@@ -255,7 +267,8 @@ mod tests {
             ("is group commit worth it on an SSD?", "group-commit"),
         ];
         for (query, name) in trials::TRIALS.iter().map(|trial| (trial.title, trial.name)).chain(questions) {
-            assert!(offers(&library, query).iter().any(|row| row.opens == Opens::Trial(name)), "{query}");
+            let trial = Opens::Place(Place::Trial(name.into()));
+            assert!(offers(&library, query).iter().any(|row| row.opens == trial), "{query}");
         }
     }
 

@@ -1,6 +1,8 @@
 //! The search field with its results. It costs a first visit only an empty field: the index is built for the first
 //! word.
 
+use std::cell::RefCell;
+
 use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -33,6 +35,10 @@ pub(crate) struct Inquiry {
     chosen: usize,
     is_open: bool,
 }
+
+/// The library with its titles in the page's language, and the value of `Page::language` for which it was built.
+#[derive(Default)]
+struct TranslatedLibrary(RefCell<Option<(u32, Library)>>);
 
 /// The field for questions, lines of logs and links. Its results appear below it, over the page.
 #[component]
@@ -119,7 +125,13 @@ pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
     // The sandbox's run stays open behind the library, so a query there can be about that run too.
     let is_in_sandbox = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Library);
     let about_run = if is_in_sandbox { page.world(|world| speed_offer(text, world)) } else { None };
-    about_run.into_iter().chain(offers(page.state::<Library>(), text, in_language)).collect()
+
+    let language = page.language.get_untracked();
+    let mut translated = page.state::<TranslatedLibrary>().0.borrow_mut();
+    translated.take_if(|(built_for, _)| *built_for != language);
+    let translate = |english: &str| in_language(english.to_owned().into());
+    let (_, library) = translated.get_or_insert_with(|| (language, Library::translated(translate)));
+    offers(library, text, about_run, in_language)
 }
 
 /// Takes a text with several lines: the field itself would join them.
@@ -169,6 +181,16 @@ fn open_first_once_loaded(page: Page, inquiry: RwSignal<Inquiry>) {
 pub(super) fn SearchResults(inquiry: RwSignal<Inquiry>, id: &'static str) -> impl IntoView {
     let page = use_page();
 
+    // The focus stays in the field, so the browser does not scroll to the chosen row by itself.
+    let chosen = Memo::new(move |_| inquiry.with(|inquiry| inquiry.chosen));
+    let mut last_chosen = chosen.get_untracked();
+    react(move || {
+        let index = chosen.get();
+        if std::mem::replace(&mut last_chosen, index) != index {
+            scheduler::soon(move || reveal_row(id, index));
+        }
+    });
+
     let row = move |(index, Offer { title, text, line, advice, opens })| {
         view! {
             <li
@@ -210,6 +232,13 @@ pub(super) fn SearchResults(inquiry: RwSignal<Inquiry>, id: &'static str) -> imp
     }
 }
 
+/// Scrolls to a row. It must be selected already, because the row of a log's line then grows.
+fn reveal_row(field: &str, index: usize) {
+    if let Some(row) = browser::by_id(&row_id(field, index)) {
+        browser::scroll_to(&row);
+    }
+}
+
 pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
     let text = inquiry.with_untracked(|inquiry| inquiry.text.clone());
     if page.layout.get_untracked() == Layout::Library {
@@ -234,7 +263,7 @@ pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
             }
         }
         Opens::Scenario(name) => _ = page.go(Place::Demo(name.into())),
-        Opens::Trial(name) => _ = page.go(Place::Trial(name.into())),
+        Opens::Place(place) => _ = page.go(place),
         Opens::Given(given) => _ = page.dispatch(Task::OpenGiven(given)),
         Opens::Log(text) => _ = page.dispatch(Task::OpenLog(text)),
         Opens::Program => {
