@@ -24,6 +24,7 @@ mod stops;
 mod causes;
 mod statements;
 mod roles;
+mod shown_parts;
 
 use std::collections::BTreeMap;
 

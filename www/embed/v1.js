@@ -42,11 +42,18 @@
 
   class RaftPlayground extends HTMLElement {
     static observedAttributes = [...what, ...inLink, "theme", "view", "controls", "charts", "settings", "hidden"];
-    #root = this.attachShadow({ mode: "open" });
+    #root = this.attachShadow({ mode: "open", slotAssignment: "manual" });
+    /** The slot of the author's picture, which stays under the iframe and gives the element its height. */
+    #slot = Object.assign(document.createElement("slot"), { name: "picture" });
+    #picture;
+    /** The script can run before the parser has reached the picture. */
+    #children = new MutationObserver(() => this.#findPicture());
     /** The commands without a reply, by their id. They outlast an iframe, which a changed attribute replaces. */
     #asked = new Map();
     #frame;
     #isReady;
+    /** True once the iframe shows its run, or the error in its place. */
+    #isLive;
     /** True if the playground has failed, or has not answered since the iframe loaded what may be the browser's error page. */
     #isLost;
     /** The milliseconds for which `#revive` waits. They grow, so that a network that stays down gets few requests. */
@@ -74,11 +81,14 @@
       }
       // A story will ask for this height: see `web/src/state/embed_options/height.rs`.
       const width = this.clientWidth;
-      const isDiagram = /^(time|(title)?roles(title)?)$/.test(this.getAttribute("view")?.replace(/legend|\W/g, ""));
-      const bareHeight = isDiagram ? 320 : width < 560 ? 400 : 380;
-      const inlineHeight = bareHeight + (this.#isOn("caption") ? (width < 560 ? 120 : 80) : 0);
+      const parts = this.getAttribute("view")?.replace(/legend|\W/g, "");
+      const bareHeight = /^(time|(title)?roles(title)?)$/.test(parts) ? 320 : width < 560 ? 400 : 380;
+      const inlineHeight = parts === "charts" ? 300 : bareHeight + (this.#isOn("caption") ? (width < 560 ? 120 : 80) : 0);
       const height = this.getAttribute("height") ?? (isSlide ? 0 : this.#isOn("inline") ? inlineHeight : width < 560 ? 600 : Math.max(Math.floor((width * 62) / 100) + 78, 474));
       if (height > 0) style.height = `${height}px`;
+      this.#picture = undefined;
+      this.#findPicture();
+      this.#children.observe(this, { childList: true, subtree: true });
       if (this.#isOn("clicker")) clicker ??= addScript("clicker.js");
       if (this.id) links ??= addScript("links.js");
       // Nobody scrolls through the PDF view of reveal.js before printing it.
@@ -97,6 +107,7 @@
 
     disconnectedCallback() {
       near.unobserve(this);
+      this.#children.disconnect();
       removeEventListener("message", this);
       removeEventListener("beforeprint", this.#describe);
       removeEventListener("online", this.#revive);
@@ -107,6 +118,28 @@
     attributeChangedCallback(name) {
       if (name === "hidden") this.#display();
       else if (this.#frame) this.#restart();
+    }
+
+    /** Shows an `img` among the children, with the link or the `picture` around it. Safari before 16.4 cannot. */
+    #findPicture() {
+      const image = this.querySelector("img:not(noscript img)");
+      if (this.#picture || !image || !this.#slot.assign || this.hasAttribute("picture")) return;
+      this.#picture = [...this.children].find((child) => child.contains(image));
+      this.#slot.assign(this.#picture);
+      const { style } = this;
+      style.position = "relative";
+      style.overflow = "hidden";
+      if (!this.hasAttribute("height") && !this.#isOn("slide")) style.height = "";
+      // A picture with a relative width has no aspect ratio, so the common rule `height: auto` would reserve no room.
+      if (image.getAttribute("width")?.endsWith("%")) image.style.height ||= `${image.getAttribute("height")}px`;
+      this.#arrange();
+    }
+
+    /** Lays the iframe over the picture, and shows the one of them that has something to show. */
+    #arrange() {
+      if (!this.#picture) return;
+      this.#slot.style.visibility = this.#isLive ? "hidden" : "";
+      if (this.#frame) Object.assign(this.#frame.style, { position: "absolute", inset: 0, opacity: +this.#isLive, pointerEvents: this.#isLive ? "" : "none" });
     }
 
     #restart() {
@@ -133,13 +166,14 @@
         },
       });
       this.#frame = frame;
+      this.#arrange();
       frame.src = await this.#address();
       if (this.#isOn("inline") || this.getAttribute("theme") === "page") {
         await (theme ??= addScript("theme.js"));
         // `theme.js` adds this method, unless it has failed to load.
         if (frame === this.#frame) this._theme?.(frame);
       }
-      if (frame === this.#frame) this.#root.replaceChildren(frame, this.#standIn);
+      if (frame === this.#frame) this.#root.replaceChildren(frame, this.#standIn, this.#slot);
     }
 
     play() {
@@ -187,7 +221,11 @@
       }
       // `links.js` can arrive after this message.
       if (type === "current-stop") this._stop = data.stop;
-      if (type === "resize" && !this.hasAttribute("height") && !this.#isOn("slide")) this.style.height = `${Math.min(data.height, 4e3)}px`;
+      if (type === "resize" || type === "error") {
+        this.#isLive = true;
+        this.#arrange();
+      }
+      if (type === "resize" && !this.#picture && !this.hasAttribute("height") && !this.#isOn("slide")) this.style.height = `${Math.min(data.height, 4e3)}px`;
       this.dispatchEvent(new CustomEvent(type, { detail: data }));
     }
 
@@ -246,9 +284,10 @@
       this.#frame = undefined;
       this.#standIn = make("a", {}, "display:none;height:auto;margin:.5em 0;color:inherit;overflow-wrap:anywhere");
       this.#describe();
-      this.#root.replaceChildren(this.#standIn);
+      this.#root.replaceChildren(this.#standIn, this.#slot);
       this.#root.adoptedStyleSheets = unreadyStyles;
-      this.#isReady = this.#isLost = false;
+      this.#isReady = this.#isLost = this.#isLive = false;
+      this.#arrange();
     }
 
     async #ask(type, more) {

@@ -81,7 +81,7 @@ export async function startRelease(host, page) {
   async function preload() {
     if (isLocal(host) || (!host.embed && host.chosen("layout") === "tools")) return loadChunk("tools");
     if (/^#library|[#&]trial=/.test(location.hash)) return loadChunk("tools");
-    if (host.embed && /[?&](charts=1|settings=\w)/.test(location.search)) return loadChunk("tools");
+    if (host.embed && /[?&](charts=1|settings=\w|view=charts)/.test(location.search)) return loadChunk("charts");
     if (/^#logs=|(^#|&in=)(white)?board/.test(location.hash)) return loadChunk("board");
     const [, original] = /&of=([\w-]+)/.exec(location.hash) ?? [];
     if (original) return loadScenario(original);

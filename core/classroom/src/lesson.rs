@@ -42,9 +42,8 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_picture::cause::Cause;
 use raft_sim_picture::extent::Extent;
-use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::mentions::Mention;
-use raft_sim_picture::moment::{RaftPart, ShownParts};
+use raft_sim_picture::moment::{Pointed, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Who, has_opening};
@@ -71,6 +70,8 @@ pub struct LessonScript {
 pub struct LessonStop {
     /// Its run.
     pub run: Arc<LessonRun>,
+    /// Its time.
+    pub at: Time,
     /// The number of events of the run up to here.
     pub event: u64,
     /// Its sentences; empty if it has only a question.
@@ -104,8 +105,6 @@ pub enum Button {
 #[derive(Clone, PartialEq, Debug)]
 pub struct LessonRun {
     scenario: Scenario,
-    parts: ShownParts,
-    mechanisms: MechanismSet,
     /// The scripted `timeout` actions.
     timeouts: Vec<(Time, ServerId)>,
     /// The first event at which a check found the clients' history not linearizable. The picture then marks the harm.
@@ -127,6 +126,7 @@ struct StopSubject {
     event: u64,
     cause: Cause,
     named: Vec<Mention>,
+    pointed: Option<Pointed>,
 }
 
 impl StopPictures {
@@ -137,6 +137,7 @@ impl StopPictures {
             event: world.events(),
             cause: cause.clone(),
             named: walk.named_entries(),
+            pointed: walk.pointed(),
         });
 
         walk.reserve_room(&mut self.extent);
@@ -187,8 +188,8 @@ impl LessonScript {
     }
 
     /// Plays a run, and records its false claims.
-    fn play(&mut self, DocumentRun { scenario, lines, lesson, .. }: &DocumentRun, error_at: ErrorAt<'_>) -> Played {
-        let played = Played::of(scenario, lesson.shown_parts.as_deref().map(shown_parts).unwrap_or_default());
+    fn play(&mut self, DocumentRun { scenario, lines, .. }: &DocumentRun, error_at: ErrorAt<'_>) -> Played {
+        let played = Played::of(scenario);
         for failure in played.walk.failures().iter().chain(played.walk.unmet_choices()) {
             let line = failure.line(lines);
             self.false_claims.push((failure.at, error_at(line, failure.text.clone())));
@@ -202,8 +203,6 @@ impl LessonScript {
         let Played { step_ends, broken_at, is_cut, pictures, .. } = self.play(written, error_at);
         let run = Arc::new(LessonRun {
             scenario: scenario.clone(),
-            parts: lesson.shown_parts.as_deref().map(shown_parts).unwrap_or_default(),
-            mechanisms: MechanismSet::named(lesson.shown_parts.as_deref().unwrap_or_default()),
             timeouts: timeouts(scenario, &step_ends),
             broken_at,
             pictures,
@@ -214,8 +213,8 @@ impl LessonScript {
         let mut buttons = lesson.buttons.iter().peekable();
         for step in 0..scenario.steps.len() {
             let line = lines.trigger(step);
-            let Some((_, event)) = step_ends.get(step) else { return Err(error_at(line, unreached(is_cut))) };
-            let stop = LessonStop::of(step, &run, *event, line).map_err(|why| error_at(line, why))?;
+            let Some(step_end) = step_ends.get(step) else { return Err(error_at(line, unreached(is_cut))) };
+            let stop = LessonStop::of(step, &run, *step_end, line).map_err(|why| error_at(line, why))?;
             let Some(mut stop) = stop else { continue };
 
             if stop.question.is_none() {
@@ -283,13 +282,6 @@ pub fn is_lesson(text: &str) -> bool {
     DocumentKind::of(text) == DocumentKind::Lesson && has_opening(text)
 }
 
-fn shown_parts(words: &[&str]) -> ShownParts {
-    let named = RaftPart::ALL.into_iter().filter(|(_, word)| words.contains(word));
-    let parts = named.fold(ShownParts::NONE, |parts, (part, _)| parts.with(part));
-    // If the words name only extra mechanisms and no `RaftPart`, the picture shows all parts.
-    if parts == ShownParts::NONE && !words.is_empty() { ShownParts::default() } else { parts }
-}
-
 impl Button {
     fn of(StepButton { words, is_switch, .. }: &StepButton) -> Button {
         if *is_switch { Button::Switch(words.clone()) } else { Button::Deed(words.clone()) }
@@ -311,9 +303,9 @@ struct Played {
 }
 
 impl Played {
-    fn of(scenario: &Scenario, parts: ShownParts) -> Played {
+    fn of(scenario: &Scenario) -> Played {
         let is_read = |record: &Record| matches!(&record.what, What::Ended { operation, .. } if operation.is_read());
-        let mut walk = lesson_walk(scenario).with_parts(parts);
+        let mut walk = lesson_walk(scenario);
         let mut pictures = StopPictures::default();
         let mut step_ends = Vec::new();
         let mut broken_at = None;
@@ -368,9 +360,10 @@ fn timeouts(scenario: &Scenario, step_ends: &[(Time, u64)]) -> Vec<(Time, Server
 
 impl LessonStop {
     /// Returns the stop of a step that has a text or a question.
-    fn of(step: usize, run: &Arc<LessonRun>, event: u64, line: u32) -> Result<Option<LessonStop>, Text> {
+    fn of(step: usize, run: &Arc<LessonRun>, (at, event): (Time, u64), line: u32) -> Result<Option<LessonStop>, Text> {
         let mut stop = LessonStop {
             run: run.clone(),
+            at,
             event,
             text: String::new(),
             question: None,
@@ -410,7 +403,7 @@ impl LessonRun {
 
     /// Returns the parts that its picture shows.
     pub fn parts(&self) -> ShownParts {
-        self.parts
+        ShownParts::of(&self.scenario.labels)
     }
 
     /// Returns the room that it needs in the picture.

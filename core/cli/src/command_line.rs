@@ -82,6 +82,7 @@ fn has_effect(command: &str, id: &str, given: &ArgMatches) -> bool {
 
         ("grade", "json") => !has("csv"),
 
+        ("export", "stops") if exports(&[Svg]) => view_is(|view| matches!(view, export::SvgView::Embed)),
         ("export", "view") => exports(&[Svg]),
         ("export", "slower") if exports(&[Svg]) => view_is(export::SvgView::is_animated),
         ("export", "slower") => exports(&[Frames]),

@@ -11,8 +11,8 @@ use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
-use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
-use raft_sim_explain::storyboard::Storyboard;
+use raft_sim_explain::export::{Excerpt, FRAME, InlineStory, MOST_FRAMES, Reel, Until};
+use raft_sim_explain::storyboard::{Storyboard, stops_in};
 use raft_sim_scenario::{Protocol, Scenario};
 use raft_sim_traces as foreign_traces;
 
@@ -41,7 +41,8 @@ pub struct Export {
     /// Choose the picture, with --as svg
     #[arg(long, default_value = "spacetime")]
     view: SvgView,
-    /// Choose the panels of --as figure, such as 2 or 1,3-5 [default: all stops]
+    /// Choose the panels of --as figure, such as 2 or 1,3-5, or the stop of --view embed [default: all stops; for
+    /// --view embed, the first]
     #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = stop_numbers)]
     stops: Vec<RangeInclusive<usize>>,
     /// Start at this simulated time [default: the start of the story]
@@ -105,6 +106,8 @@ pub enum SvgView {
     Ring,
     /// Servers in rows, with clients, messages and logs
     Rows,
+    /// The picture of an inline embed at a stop, for any width and theme: see --stops
+    Embed,
     /// Client operations
     History,
     /// Charts
@@ -185,6 +188,12 @@ impl Export {
             }
             Format::Report => export::report(story, until, MAX_EVENTS, "en", String::from),
             Format::Figure => self.figure(story)?,
+            Format::Svg if matches!(self.view, SvgView::Embed) => {
+                let first = if self.stops.is_empty() { chosen_end } else { Some(self.single_stop(story)?) };
+                let excerpt =
+                    self.checked(Excerpt::of_story(story, None, first.unwrap_or(Until::FirstStop), MAX_EVENTS), None)?;
+                self.linked(self.svg(&excerpt), excerpt.picture_route())?
+            }
             Format::Svg => {
                 let excerpt = story_excerpt()?;
                 self.linked(self.svg(&excerpt), excerpt.picture_route())?
@@ -243,6 +252,17 @@ impl Export {
         self.linked(export::figure(&board, &stops, String::from), export::figure_route(&stops))
     }
 
+    fn single_stop(&self, story: &Scenario) -> Result<Until, String> {
+        let number = match &self.stops[..] {
+            [range] if range.start() == range.end() => *range.start(),
+            _ => return Err("--stops: --view embed shows one stop: write one number, such as 2".into()),
+        };
+        let stops = stops_in(story);
+        let stop =
+            stops.get(number - 1).ok_or(format!("--stops: the story has no stop {number}: it has {}", stops.len()))?;
+        Ok(Until::Stop(stop.line))
+    }
+
     /// Reports a part that is too long, empty or incomplete.
     fn checked(&self, excerpt: Option<Excerpt>, from: Option<Time>) -> Result<Excerpt, String> {
         let excerpt =
@@ -261,6 +281,7 @@ impl Export {
             SvgView::Log => export::log(excerpt),
             SvgView::Ring => export::ring(excerpt),
             SvgView::Rows => export::rows(excerpt),
+            SvgView::Embed => poster(excerpt),
             SvgView::History => export::history(excerpt),
             SvgView::Metrics => export::metrics(excerpt),
             SvgView::Moving => export::moving(excerpt, self.slower()),
@@ -327,6 +348,13 @@ impl Export {
         let count = write_pictures(&folder, 0, frames)?;
         Ok(format!("{count} pictures, each to be shown for {} ms\n", FRAME.0 / 1_000))
     }
+}
+
+/// Returns the picture that an inline embed has at the end of a part.
+fn poster(excerpt: &Excerpt) -> String {
+    let story = excerpt.end().story();
+    let inline = InlineStory::of(story, None, MAX_EVENTS, String::from);
+    inline.poster(excerpt.end(), inline.height())
 }
 
 /// Says that an export does not have the whole story.

@@ -68,7 +68,7 @@ impl Loaded {
         let parsed = open.document.scenario().ok_or_else(|| {
             let reason = match open.document.kind() {
                 DocumentKind::Level => "the line \"level\" makes this a level",
-                _ => "\"show\", \"press\", \"switch\" and \"only\" make this a lesson",
+                _ => "\"press\", \"switch\" and \"only\" make this a lesson",
             };
             format!(
                 "{}: {reason}, and this command needs a scenario: try \"raftlab check\", \"export\" or \"open\"",

@@ -6,6 +6,7 @@ mod clocks;
 mod excerpt;
 mod figure;
 mod film;
+mod inline;
 #[cfg(feature = "serde")]
 mod json;
 mod messages;
@@ -31,6 +32,7 @@ pub use clocks::{PATTERN, shiviz};
 pub use excerpt::Until;
 pub use excerpt::{Excerpt, ExcerptReplay, MOST_RECORDS};
 pub use figure::{figure, figure_route, stop_caption};
+pub use inline::{INLINE_CONTROLS, InlineStory};
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
 pub use one_file::page_with_run;

@@ -15,7 +15,7 @@ use raft_core::compact;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::{Line, Moved, RunByMove};
-use raft_sim_scenario::document::Document;
+use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Lines, Parsed, Scenario};
 
@@ -35,6 +35,7 @@ pub struct LineWarning {
 /// of its runs plays at most `max_events`.
 pub fn of_document(document: &Document, source: &str, max_events: u64) -> Vec<LineWarning> {
     let mut warnings = settings::warnings(source);
+    warnings.extend(goals_of_lesson(document, source));
     for run in document.runs() {
         let parsed = Parsed { scenario: run.scenario.clone(), lines: run.lines.clone() };
         // The runs of a lesson share most of their lines.
@@ -46,6 +47,15 @@ pub fn of_document(document: &Document, source: &str, max_events: u64) -> Vec<Li
     }
     compact::sort_by_key(&mut warnings, |warning| warning.line);
     warnings
+}
+
+/// Returns a warning for each line that would make a scenario an exercise, if the document is a lesson.
+fn goals_of_lesson(document: &Document, source: &str) -> Vec<LineWarning> {
+    let text = "a lesson does not grade its reader, so this line has no effect: write \"expect\" under a stop, or make an exercise without \"press\", \"switch\" and \"only\"";
+    let is_goal =
+        |line: &str| document.kind() == DocumentKind::Lesson && line.split_whitespace().next() == Some("goal");
+    let lines = source.lines().zip(1..).filter(|(line, _)| is_goal(line));
+    lines.map(|(_, line)| LineWarning { line, text: Text::verbatim(text) }).collect()
 }
 
 /// Returns those warnings about a document that make `raftlab check` fail: lines such as `expect safe within 10s`,

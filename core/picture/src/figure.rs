@@ -21,9 +21,10 @@ use crate::description::in_words;
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::{Font, wrapped};
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Subject};
+use crate::moment::ShownParts;
 use crate::{Arrangement, View, svg};
+use panel::Grid;
 pub use panel::Panel;
-use panel::{Grid, Sign};
 
 /// The width at which panels start a new row. In a column of 16 cm, a caption then has 8 pt.
 const MAX_WIDTH: f64 = 780.0;
@@ -85,7 +86,7 @@ pub fn figure(
     for (panel, caption) in panels.iter().zip(&captions).filter(|(panel, _)| !panel.answer.is_empty()) {
         key.add_paragraph("answer", &format!("{} {}", caption.letter, panel.answer), 0.0..width, KEY, Colour::Ink);
     }
-    let meanings = view.say(Text::sentences(signs.into_iter().map(Sign::meaning)));
+    let meanings = view.say(Text::sentences(signs.into_iter().map(|sign| sign.meaning(ShownParts::of(labels)))));
     key.add_paragraph("key", &meanings, 0.0..width, KEY, Colour::Soft);
     let area = Rect::new(0.0, 0.0, width + 2.0 * MARGIN, top + key.height);
     marks.push(key.at(point(MARGIN, top - MARGIN)));

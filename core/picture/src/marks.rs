@@ -179,6 +179,8 @@ pub enum Subject {
 pub enum EntryState {
     /// The server knows that the entry is committed.
     Committed,
+    /// The server knows that the entry is committed, but its own disk lacks it.
+    CommittedInMemory,
     /// The entry is on disk.
     Stored,
     /// The entry is not on disk yet.

@@ -180,6 +180,10 @@ impl Demand {
         Demand { content: 0, ..self }
     }
 
+    pub fn without_term(self) -> Demand {
+        if self.content > 0 { Demand { term: 0, ..self } } else { self }
+    }
+
     /// Returns the least width of an entry, in rows that are `pitch` apart. A low one has its term beside its content.
     pub fn entry_width(self, moment: &Moment<'_>, view: &View<'_>, pitch: f64) -> f64 {
         let scale = view.smallest() / MEASURE.size;
@@ -187,7 +191,8 @@ impl Demand {
         let content = f64::from(self.content) * scale;
 
         let has_one_line = pitch - BETWEEN_ROWS < TWO_LINES || (self.is_split && !has_room_for_strip(pitch, TWO_LINES));
-        let is_beside_term = self.content > 0 && has_one_line && moment.parts.has(RaftPart::EntryTerms);
+        let is_beside_term =
+            self.content > 0 && self.term > 0 && has_one_line && moment.parts.has(RaftPart::EntryTerms);
         let text = if is_beside_term { content + BEFORE_TERM + term } else { content.max(term) };
         text + PADDING + ROUNDING
     }

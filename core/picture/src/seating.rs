@@ -20,6 +20,7 @@ mod widths;
 mod board;
 mod round;
 mod clients;
+mod story_clients;
 mod routes;
 mod client_lines;
 mod sliding;
@@ -36,6 +37,7 @@ use crate::view::{Arrangement, View};
 pub use board::BoardRow;
 pub(crate) use clients::ClientPlace;
 use heights::Rows;
+pub(crate) use heights::groups;
 use reserved::Reserved;
 use widths::LogRoom;
 
@@ -60,9 +62,6 @@ pub struct Seating {
     pub(crate) client_place: ClientPlace,
     /// The right edge of the cards, if they are beside the servers.
     pub(crate) right_of_cards: f64,
-    /// True if a client slides to the row of its next server. Outside a story, it can change its server many times in a
-    /// second, and each frame of the animation draws the whole picture.
-    pub(crate) clients_slide: bool,
     /// True if nobody knows the run's future, so that no row waits for a server that joins.
     pub(crate) is_sandbox: bool,
     /// The groups of a partition from the top, or one group of all servers.
@@ -111,6 +110,8 @@ pub struct Seating {
     pub(crate) has_term_line: bool,
     /// The room for mechanisms beside the logs.
     pub(crate) reserved: Reserved,
+    /// The rows at the moments with the most walls.
+    pub(crate) outer_rows: story_clients::OuterRows,
     /// The y of the line that explains the signs, if there is one.
     pub(crate) legend_y: Option<f64>,
 }
@@ -199,6 +200,9 @@ const WIDE: f64 = 900.0;
 /// The width below which everything moves closer together.
 const TIGHT: f64 = 480.0;
 
+/// The width from which a figure has its clients in a column.
+const FIGURE_WITH_COLUMN: f64 = 760.0;
+
 /// The most servers whose lines stay apart in a ring beside logs.
 const MAX_RING_BESIDE_LOGS: usize = 7;
 
@@ -250,7 +254,6 @@ impl Seating {
             arrangement: view.arrangement,
             client_place,
             right_of_cards: clients::right_of_cards(view),
-            clients_slide: view.extent.is_known(),
             is_sandbox: view.is_sandbox,
             ..Seating::default()
         }
@@ -263,7 +266,8 @@ impl Seating {
             seats <= MAX_REQUESTED_RING
         } else {
             // A drawn story keeps the straight rows in which its author has drawn it. Only messages need a ring.
-            seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT && !view.is_whiteboard && !view.extent.is_silent
+            let wants_ring = !view.is_whiteboard && !view.is_figure(moment) && !view.extent.is_silent;
+            wants_ring && seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT
         };
         if view.arrangement != Arrangement::Rows || view.is_board || seats < 3 || !can_fit {
             return None;
@@ -297,14 +301,15 @@ impl Seating {
 
     /// Puts the servers above each other, with a column of clients if the logs can spare its width.
     fn straight_rows(moment: &Moment<'_>, view: &View<'_>) -> Seating {
-        if view.width >= TIGHT && clients::allows(ClientPlace::Column, moment, view) {
+        let min_width = if view.is_figure(moment) { FIGURE_WITH_COLUMN } else { TIGHT };
+        if view.width >= min_width && clients::allows(ClientPlace::Column, moment, view) {
             let seating = Seating::straight_rows_with(ClientPlace::Column, Head::Full, moment, view);
-            if view.is_board || seating.has_room_for_logs(moment, view) {
+            if view.is_board || view.is_figure(moment) || seating.has_room_for_logs(moment, view) {
                 return seating;
             }
         }
 
-        // A smaller head says less about its server, so it must make more named entries readable.
+        // A smaller head says less about its server, so it must make more named entries or mechanisms readable.
         let mut best = Seating::straight_rows_with(ClientPlace::Above, Head::Full, moment, view);
         for head in [Head::Narrow, Head::Compact] {
             let unmet = best.unmet_demands(moment, view);

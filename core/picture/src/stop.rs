@@ -10,7 +10,7 @@ use raft_sim_scenario::{Action, Scenario};
 use crate::extent::Extent;
 use crate::mechanisms::{Mechanism, MechanismSet};
 use crate::mentions::Mention;
-use crate::moment::Moment;
+use crate::moment::{Moment, RaftPart, ShownParts};
 use crate::subjects::is_told_without_logs;
 use crate::view::{Arrangement, View};
 
@@ -29,8 +29,20 @@ impl Surface {
     /// Chooses between the ring and the rows. Only a story of the library can lose its logs because of its captions,
     /// since that rule knows only English words.
     pub fn arrangement(self, story: &Scenario, is_of_library: bool) -> Arrangement {
+        const NEED_ROWS: [Mechanism; 6] = [
+            Mechanism::Durability,
+            Mechanism::Snapshots,
+            Mechanism::NextIndex,
+            Mechanism::CommitIndex,
+            Mechanism::Sessions,
+            Mechanism::Windows,
+        ];
+
+        let parts = ShownParts::of(&story.labels);
         let has_logs = match self {
-            _ if story.is_drawn() => true,
+            _ if !parts.has(RaftPart::Logs) && !parts.has(RaftPart::Disks) => false,
+            _ if story.is_drawn() || ["logs", "disks"].iter().any(|word| story.labels.shows(word)) => true,
+            _ if NEED_ROWS.iter().any(|mechanism| MechanismSet::named(&story.labels).has(*mechanism)) => true,
             _ if is_of_library && is_told_without_logs(story) => false,
             // An embed is too small to spend its width on no-ops.
             Surface::Embed => is_about_logs(story),
@@ -81,7 +93,7 @@ impl StopPicture<'_> {
 
         match surface {
             Surface::Viewer | Surface::Embed => View { has_wide_lane: true, ..view },
-            Surface::Slide => View { is_slide: true, has_progress: self.is_drawn, ..view },
+            Surface::Slide => View { is_slide: true, has_progress: self.is_drawn && !moment.has_chosen_parts, ..view },
         }
     }
 }

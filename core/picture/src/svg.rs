@@ -10,6 +10,9 @@ mod caption;
 mod flights;
 mod stylesheet;
 
+use alloc::format;
+use alloc::string::String;
+
 use crate::geometry::{Point, draw, path, tenths, translate};
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Pen, Shape, TERM_COLOURS};
 
@@ -182,49 +185,59 @@ pub const fn light(colour: Colour) -> &'static str {
 
 /// Returns the values of all colours in the light theme.
 pub fn all_light() -> impl Iterator<Item = &'static str> {
-    use Colour::{Card, Edge, Faint, Fault, FaultTint, Ink, Line, Term, Tint};
-    let terms = (0..=TERM_COLOURS).flat_map(|hue| [Term(hue), Tint(hue)]);
-    [Card, Faint, Line, Edge, Ink, Fault, FaultTint].into_iter().chain(terms).map(light)
+    distinct_colours().map(light)
 }
 
-/// Returns the custom property of a colour, and its light value. Readers with any kind of colour blindness can tell the
+/// Returns CSS rules that turn the light colours of a file's elements into those of the dark theme.
+pub fn dark_rules() -> String {
+    let rules = |(_, light, dark)| format!("[fill='{light}']{{fill:{dark}}}[stroke='{light}']{{stroke:{dark}}}");
+    distinct_colours().map(values).map(rules).collect()
+}
+
+/// Returns one colour for each light value.
+fn distinct_colours() -> impl Iterator<Item = Colour> {
+    use Colour::{Card, Edge, Faint, Fault, FaultTint, Ink, Line, Term, Tint};
+    let terms = (0..=TERM_COLOURS).flat_map(|hue| [Term(hue), Tint(hue)]);
+    [Card, Faint, Line, Edge, Ink, Fault, FaultTint].into_iter().chain(terms)
+}
+
+/// Returns the custom property of a colour, and its light and dark value. Readers with any kind of colour blindness can tell the
 /// colours of two terms in a row apart.
 #[inline(always)]
-const fn values(colour: Colour) -> (&'static str, &'static str) {
+const fn values(colour: Colour) -> (&'static str, &'static str, &'static str) {
     match colour {
-        Colour::Card => ("var(--card)", "#ffffff"),
-        Colour::Faint => ("var(--faint)", "#f4f3ef"),
-        Colour::Line => ("var(--line)", "#dddbd4"),
-        Colour::Edge => ("var(--edge)", "#8b8e95"),
-        Colour::Soft => ("var(--soft)", "#585d68"),
-        Colour::Ink => ("var(--ink)", "#1a1c21"),
-        Colour::On => ("var(--on)", "#ffffff"),
-        Colour::Fault => ("var(--danger)", "#ba2a1c"),
-        Colour::FaultTint => ("var(--danger-fill)", "#fdeeeb"),
-        Colour::Term(1) => ("var(--term1)", "#1c5fc9"),
-        Colour::Term(2) => ("var(--term2)", "#942579"),
-        Colour::Term(3) => ("var(--term3)", "#2b7020"),
-        Colour::Term(4) => ("var(--term4)", "#6a2fb8"),
-        Colour::Term(5) => ("var(--term5)", "#006b78"),
-        Colour::Term(6) => ("var(--term6)", "#8f5600"),
-        Colour::Term(7) => ("var(--term7)", "#232f6e"),
-        Colour::Term(8) => ("var(--term8)", "#5e6600"),
-        Colour::Term(_) => ("var(--term0)", "#585d68"),
-        Colour::Tint(1) => ("var(--t1)", "#e2ecfb"),
-        Colour::Tint(2) => ("var(--t2)", "#f9e4f1"),
-        Colour::Tint(3) => ("var(--t3)", "#e0f2da"),
-        Colour::Tint(4) => ("var(--t4)", "#ece5fa"),
-        Colour::Tint(5) => ("var(--t5)", "#d9f0f3"),
-        Colour::Tint(6) => ("var(--t6)", "#faedd2"),
-        Colour::Tint(7) => ("var(--t7)", "#e0e3f1"),
-        Colour::Tint(8) => ("var(--t8)", "#eef1c4"),
-        Colour::Tint(_) => ("var(--t0)", "#ecebe7"),
+        Colour::Card => ("var(--card)", "#ffffff", "#1a1d24"),
+        Colour::Faint => ("var(--faint)", "#f4f3ef", "#242832"),
+        Colour::Line => ("var(--line)", "#dddbd4", "#383d4a"),
+        Colour::Edge => ("var(--edge)", "#8b8e95", "#7b8190"),
+        Colour::Soft => ("var(--soft)", "#585d68", "#a9afbc"),
+        Colour::Ink => ("var(--ink)", "#1a1c21", "#eef0f4"),
+        Colour::On => ("var(--on)", "#ffffff", "#101217"),
+        Colour::Fault => ("var(--danger)", "#ba2a1c", "#ff8577"),
+        Colour::FaultTint => ("var(--danger-fill)", "#fdeeeb", "#3a2322"),
+        Colour::Term(1) => ("var(--term1)", "#1c5fc9", "#7db2ff"),
+        Colour::Term(2) => ("var(--term2)", "#942579", "#f590c4"),
+        Colour::Term(3) => ("var(--term3)", "#2b7020", "#a2dc62"),
+        Colour::Term(4) => ("var(--term4)", "#6a2fb8", "#c39bff"),
+        Colour::Term(5) => ("var(--term5)", "#006b78", "#55d9cc"),
+        Colour::Term(6) => ("var(--term6)", "#8f5600", "#f2bd56"),
+        Colour::Term(7) => ("var(--term7)", "#232f6e", "#ccd3ff"),
+        Colour::Term(8) => ("var(--term8)", "#5e6600", "#d9df4a"),
+        Colour::Term(_) => ("var(--term0)", "#585d68", "#a9afbc"),
+        Colour::Tint(1) => ("var(--t1)", "#e2ecfb", "#212f48"),
+        Colour::Tint(2) => ("var(--t2)", "#f9e4f1", "#442638"),
+        Colour::Tint(3) => ("var(--t3)", "#e0f2da", "#28381e"),
+        Colour::Tint(4) => ("var(--t4)", "#ece5fa", "#322a4d"),
+        Colour::Tint(5) => ("var(--t5)", "#d9f0f3", "#19383b"),
+        Colour::Tint(6) => ("var(--t6)", "#faedd2", "#3c321c"),
+        Colour::Tint(7) => ("var(--t7)", "#e0e3f1", "#30344a"),
+        Colour::Tint(8) => ("var(--t8)", "#eef1c4", "#363818"),
+        Colour::Tint(_) => ("var(--t0)", "#ecebe7", "#2a2e38"),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use alloc::string::String;
     use alloc::vec::Vec;
 
     use super::*;

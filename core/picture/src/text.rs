@@ -263,6 +263,14 @@ pub(crate) fn lost(entry: Text, parts: ShownParts) -> Text {
     }
 }
 
+pub(crate) fn lost_writes(count: usize, are_more: bool, parts: ShownParts) -> Text {
+    let n = if are_more { Text::verbatim(alloc::format!("{count}+")) } else { count.into() };
+    match parts.has(RaftPart::Commits) {
+        true => text!("{n} committed writes are lost", n),
+        false => text!("{n} saved writes are lost", n),
+    }
+}
+
 pub(crate) fn progress(leader: ServerId, is_pipelined: bool) -> Text {
     if is_pipelined {
         text!("{leader}'s matchIndex, pipelined nextIndex", leader)

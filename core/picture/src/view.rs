@@ -182,6 +182,12 @@ impl View<'_> {
         self.has_idle_clients && self.extent.is_known()
     }
 
+    /// Returns true for a story whose author has chosen the parts. The heights of its rows do not depend on its logs, so
+    /// that two such figures can stand side by side.
+    pub(crate) fn is_figure(&self, moment: &Moment<'_>) -> bool {
+        moment.has_chosen_parts && !self.has_idle_clients && !self.is_board
+    }
+
     /// Returns the whole name of a server.
     pub(crate) fn name_of(&self, server: &ServerState<'_>) -> String {
         server.name.map_or_else(|| self.labels.name(server.id), String::from)

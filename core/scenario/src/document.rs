@@ -10,9 +10,9 @@
 //! ```
 //! use raft_sim_scenario::document::{Document, DocumentKind};
 //!
-//! let lesson = Document::read("> raft 1\n> Show logs # no roles yet\n> at 1000ms stop Look.").expect("a lesson");
+//! let lesson = Document::read("> raft 1\n> at 1000ms stop Look.\n> Press Go on # a button").expect("a lesson");
 //! assert_eq!(lesson.kind(), DocumentKind::Lesson);
-//! assert_eq!(lesson.format(), "raft 1\nshow logs\nat 1s stop Look.\n");
+//! assert_eq!(lesson.format(), "raft 1\nat 1s stop Look.\n  press Go on\n");
 //! ```
 
 pub(crate) mod statements;
@@ -31,7 +31,7 @@ use crate::operation::{ClientId, Operation};
 use crate::parse::Statement;
 use crate::{Action, Lines, ParseError, Parsed, Scenario, repair};
 
-/// The words for the parts of the picture that a lesson can show.
+/// The words for the parts of the picture that `show` can name.
 #[rustfmt::skip]
 pub const PICTURE_PARTS: [&str; 11] = [
     "disks", "copies", "roles", "logs", "timers", "counts", "majorities", "terms", "entry-terms", "commits", "names",
@@ -55,7 +55,7 @@ pub enum Mechanism {
     Leases,
 }
 
-/// The further words of `show`. A lesson draws these mechanisms only if it names them.
+/// The further words of `show`. A lesson, and a scenario with `show`, draws only the mechanisms that it names.
 pub const PICTURE_MECHANISMS: [(&str, Mechanism); 13] = [
     ("violations", Mechanism::Violations),
     ("votes", Mechanism::Votes),
@@ -108,8 +108,8 @@ pub struct DocumentRun {
 /// The statements that only the run of a lesson has.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LessonLines {
-    /// `show`: some of [`PICTURE_PARTS`]. `None` shows the whole picture.
-    pub shown_parts: Option<Vec<&'static str>>,
+    /// True if nothing but an `only 1` makes the text a lesson.
+    pub has_needless_only: bool,
     /// `press` and `switch`.
     pub buttons: Vec<OnLine<StepButton>>,
     /// `option`.
@@ -206,7 +206,7 @@ impl Document {
         let DocumentRun { lesson, level, .. } = self.first_run();
         if level.name.is_some() {
             DocumentKind::Level
-        } else if lesson.shown_parts.is_some() || !lesson.buttons.is_empty() || !lesson.options.is_empty() {
+        } else if lesson.has_needless_only || !lesson.buttons.is_empty() || !lesson.options.is_empty() {
             DocumentKind::Lesson
         } else {
             DocumentKind::Scenario
@@ -257,7 +257,7 @@ impl DocumentKind {
 
         let mut rows = first_words().filter_map(|word| Statement::find(STATEMENTS, word));
         let has_lesson_statement = rows.any(|row| row.parse.kinds == [DocumentKind::Lesson]);
-        // A lesson needs a stop. Without one, a line such as `show logs` is more likely a wrong action in a scenario.
+        // A lesson needs a stop. Without one, a line such as `press S1` is more likely a wrong action in a scenario.
         if has_lesson_statement && text.split_whitespace().any(|word| matches!(word, "stop" | "ask" | "note")) {
             DocumentKind::Lesson
         } else {

@@ -1,5 +1,5 @@
-//! The labels of a run: the names of its servers, the first index that its picture shows, its look, its start, its
-//! ending, and the origin of its texts. They change no event, so statements and JSON keep `S1`.
+//! The labels of a run: the names of its servers, the parts and the first index that its picture shows, its look, its
+//! start, its ending, and the origin of its texts. They change no event, so statements and JSON keep `S1`.
 //!
 //! `==` and [`format`](crate::format()) see the labels, and the pointers of the stops. A mark, a stored key or a
 //! recording must not depend on either, so it starts from [`Scenario::without_labels`].
@@ -22,19 +22,22 @@ pub const MAX_NAME: usize = 20;
 pub static NO_LABELS: Labels = Labels {
     names: Vec::new(),
     hidden_entries: 0,
+    show: None,
     says_drawn: false,
     starts_at_stop: false,
     ends_at_stop: false,
     supplied: Vec::new(),
 };
 
-/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `supplied`.
+/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index`, `show` and `supplied`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
     names: Vec<(ServerId, String)>,
     /// The number of entries before [`Labels::first_index`].
     hidden_entries: u64,
+    /// The words of the lines `show`. Without such a line, the picture has all that the run uses.
+    pub show: Option<Vec<&'static str>>,
     /// True if the text has the line `drawn`.
     pub says_drawn: bool,
     /// True if the text has the line `starts-at-stop`.
@@ -51,11 +54,26 @@ impl Labels {
         *self == NO_LABELS
     }
 
-    /// Returns the labels for another run of the same servers: without the whiteboard's look, a story's limits at its
-    /// first and last stop, and its supplied texts.
+    /// Returns the labels for another run of the same servers: only their names and the first index.
     #[must_use]
     pub fn without_look(&self) -> Labels {
-        Labels { says_drawn: false, starts_at_stop: false, ends_at_stop: false, supplied: Vec::new(), ..self.clone() }
+        Labels { names: self.names.clone(), hidden_entries: self.hidden_entries, ..Labels::default() }
+    }
+
+    /// Returns the labels with other words of `show`.
+    #[must_use]
+    pub fn showing(&self, show: Option<Vec<&'static str>>) -> Labels {
+        Labels { show, ..self.clone() }
+    }
+
+    /// Returns true if a line `show` has this word.
+    pub fn shows(&self, word: &str) -> bool {
+        self.show.as_ref().is_some_and(|words| words.contains(&word))
+    }
+
+    /// Returns true if the run's violations are announced: it has no `show`, or one that names them.
+    pub fn shows_violations(&self) -> bool {
+        self.show.is_none() || self.shows("violations")
     }
 
     /// Returns the name that the author gave to a server.
@@ -116,12 +134,21 @@ impl Labels {
     pub(crate) fn lines(&self) -> Vec<String> {
         let names = self.names.iter().map(|(server, name)| format!("name {server} {name}"));
         let first_index = (self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()));
+        let show = self.show.as_ref().map(|words| [&["show"], &words[..]].concat().join(" "));
         let drawn = self.says_drawn.then(|| "drawn".into());
         let start = self.starts_at_stop.then(|| "starts-at-stop".into());
         let ending = self.ends_at_stop.then(|| "ends-at-stop".into());
         let fingerprints = Vec::from_iter(self.supplied.iter().map(Fingerprint::to_string));
         let supplied = (!fingerprints.is_empty()).then(|| format!("supplied {}", fingerprints.join(" ")));
-        drawn.into_iter().chain(start).chain(ending).chain(names).chain(first_index).chain(supplied).collect()
+        drawn
+            .into_iter()
+            .chain(start)
+            .chain(ending)
+            .chain(names)
+            .chain(first_index)
+            .chain(show)
+            .chain(supplied)
+            .collect()
     }
 }
 

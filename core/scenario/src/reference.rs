@@ -16,7 +16,7 @@ use crate::property::SafetyProperty;
 pub fn tables() -> Vec<(&'static str, String)> {
     // `show` is the first statement that only lessons or levels have.
     let own = document::statements::STATEMENTS;
-    let (of_stories, of_lessons) = own.split_at(own.iter().take_while(|row| row.word != "show").count());
+    let (of_stories, of_lessons) = own.split_at(own.iter().take_while(|row| row.word != "press").count());
 
     [
         ("header", statements(HEADER)),

@@ -126,7 +126,7 @@ impl Text {
     }
 
     /// Returns the text with other names. `replace` gets each verbatim part, and returns `None` to keep it.
-    pub(crate) fn with_verbatim(&self, replace: &dyn Fn(&str) -> Option<String>) -> Text {
+    pub fn with_verbatim(&self, replace: &dyn Fn(&str) -> Option<String>) -> Text {
         self.replacing(&|part| match part.form {
             Form::Verbatim => Some(Text::literal(&replace(part)?)),
             _ => None,

@@ -9,7 +9,8 @@ use raft_library::trials::Trial;
 
 use super::bars::OpenCard;
 use super::chunks::{
-    COURSE, Course, DETAILS, DIAGRAMS, Details, Diagrams, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard,
+    CHARTS, COURSE, Charts, Course, DETAILS, DIAGRAMS, Details, Diagrams, GAME, Game, TOOLS, Tools, WHITEBOARD,
+    Whiteboard,
 };
 use super::diagrams::{self, DiagramAlone};
 use super::dialogs::{self, OpenDialog};
@@ -40,7 +41,7 @@ split_functions! {
         story_session = || whiteboard_frame::StorySession().into_any();
         story_editor = || whiteboard_frame::SandboxStoryEditor().into_any();
         highlight_panel = || highlights::view::HighlightPanel().into_any();
-        embed_dashboard = || EmbedDashboard().into_any();
+        open_trial = || crate::trials::view::OpenTrial().into_any();
         library_parts = || library::LibraryParts().into_any();
         answer_parts = || answers::view::AnswerParts().into_any();
         task = tasks::tool_task;
@@ -96,9 +97,15 @@ split_functions! {
         toggle_questions = why::inquiry::toggle;
         show_refusal = inspector::exchange_view::show_refusal;
         show_arrival = inspector::exchange_view::show_arrival;
-        load_charts = || LoadCharts().into_any();
         impossible_start = || rules::violation_card::ImpossibleStartCard().into_any();
         repair = url::repair::repair;
+    }
+}
+
+split_functions! {
+    CHARTS: Charts {
+        load_charts = || LoadCharts().into_any();
+        embed_dashboard = || EmbedDashboard().into_any();
     }
 }
 
@@ -145,6 +152,7 @@ chunks! {
     game: Game;
     board: Whiteboard;
     details: Details, GlossaryCards;
+    charts: Charts;
     diagrams: Diagrams, DiagramPreview;
     menu: Menu;
     tools: Tools, AnswerTools, ExerciseTools, LibraryTools, LibraryTexts, WhyTools;

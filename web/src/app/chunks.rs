@@ -39,7 +39,7 @@ split_points! {
         story_session: fn() -> AnyView;
         story_editor: fn() -> AnyView;
         highlight_panel: fn() -> AnyView;
-        embed_dashboard: fn() -> AnyView;
+        open_trial: fn() -> AnyView;
         library_parts: fn() -> AnyView;
         answer_parts: fn() -> AnyView;
         task: fn(Page, Task) -> bool;
@@ -95,7 +95,7 @@ split_points! {
 }
 
 split_points! {
-    /// The cards with their questions, the charts of a load, the check of given logs, and a text's repairs.
+    /// The cards with their questions, the check of given logs, and a text's repairs.
     pub(super) static DETAILS: Details in Details {
         card: fn(Option<Selection>) -> AnyView;
         ask: fn(Page, Question);
@@ -104,9 +104,16 @@ split_points! {
         show_refusal: fn(Page, ServerId);
         // The number is that of a message.
         show_arrival: fn(Page, u64);
-        load_charts: fn() -> AnyView;
         impossible_start: fn() -> AnyView;
         repair: fn(Page, &str) -> Option<String>;
+    }
+}
+
+split_points! {
+    /// The charts of a load, and the dashboard of an embed.
+    pub(super) static CHARTS: Charts in Charts {
+        load_charts: fn() -> AnyView;
+        embed_dashboard: fn() -> AnyView;
     }
 }
 

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::chunks::TOOLS;
 use crate::components::load_charts::LoadCharts;
 use crate::components::setting_control::SettingControl;
 use crate::dom::browser;
@@ -16,7 +17,6 @@ use crate::state::app_state::{Notice, use_page};
 use crate::state::embed_options::dashboard::parse_settings;
 use crate::state::playback::Playback;
 use crate::text::language::t;
-use crate::trials::view::OpenTrial;
 
 /// The dashboard. It scrolls in an iframe that is too low for it.
 #[component]
@@ -34,7 +34,8 @@ pub fn EmbedDashboard() -> impl IntoView {
     view! {
         <section class="dashboard" aria-label=t("Settings") tabindex="0">
             <div class="dashboard-content" node_ref=content>
-                <OpenTrial />
+                // A trial has opened with the tools.
+                <When holds=move || page.trial().is_some()>{TOOLS.view(|tools| (tools.open_trial)())}</When>
                 <When holds=has_charts>
                     <When holds=move || !page.watch(Playback::has_load_series)>
                         <p class="no-charts">{t("The charts appear once the cluster is under load.")}</p>

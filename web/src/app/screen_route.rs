@@ -54,9 +54,11 @@ pub fn dialog_of(overlay: &Overlay) -> Option<Dialog> {
         Overlay::ServerLogs => Dialog::Trace,
         Overlay::Grade => Dialog::Grade,
         Overlay::GradeExam => Dialog::GradeExam,
-        Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_) => {
-            Dialog::Compare
-        }
+        Overlay::CompareSettings
+        | Overlay::CompareBranch
+        | Overlay::CompareProgram
+        | Overlay::CompareRules
+        | Overlay::CompareModes(_) => Dialog::Compare,
         Overlay::MakeExam | Overlay::Exam(_) => Dialog::Exam,
         Overlay::Sheet(_) => Dialog::Sheet,
         Overlay::Practice => Dialog::Practice,
@@ -196,9 +198,11 @@ fn title_of_overlay(overlay: &Overlay) -> &'static str {
         Overlay::Teach => super::teach::text::TITLE,
         Overlay::ServerLogs => trace::text::TITLE,
         Overlay::Grade | Overlay::GradeExam => grade::text::TITLE,
-        Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_) => {
-            compare::text::TITLE
-        }
+        Overlay::CompareSettings
+        | Overlay::CompareBranch
+        | Overlay::CompareProgram
+        | Overlay::CompareRules
+        | Overlay::CompareModes(_) => compare::text::TITLE,
         Overlay::MakeExam | Overlay::Exam(_) => exam::text::TITLE,
         Overlay::Sheet(_) => exam::text::SHEET,
         Overlay::Practice => common::TEST_YOURSELF,

@@ -2,6 +2,7 @@
 
 use raft_core::RoleName;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::budget::Fault;
 
 use crate::state::keymap::Command;
 
@@ -46,6 +47,16 @@ impl FirstAction {
     /// Returns true if a server in this condition offers it.
     pub fn is_possible(self, condition: Condition) -> bool {
         condition != Condition::Down || self == Self::Restart
+    }
+
+    /// Returns the kind under which a line `allow` limits it.
+    pub fn fault(self) -> Option<Fault> {
+        match self {
+            Self::Crash => Some(Fault::Crash),
+            Self::Write | Self::Read => Some(Fault::Request),
+            Self::Isolate => Some(Fault::Partition),
+            Self::Restart | Self::Resume | Self::Timeout | Self::Heartbeat | Self::Snapshot => None,
+        }
     }
 
     /// Returns the text of its button.

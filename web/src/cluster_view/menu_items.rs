@@ -5,6 +5,7 @@ use raft_core::{RoleName, ServerId};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::settings::Reads;
 use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Who};
 
@@ -157,11 +158,16 @@ pub fn RareItems(id: ServerId) -> impl IntoView {
     let pause = move || page.pause_or_resume(id);
 
     view! {
-        <button class:first=move || shown.get() == Section::More on:click=move |_| shown.toggle(Section::Links)>
+        <button
+            hidden=!page.offers(Fault::Partition)
+            class:first=move || shown.get() == Section::More
+            on:click=move |_| shown.toggle(Section::Links)
+        >
             {t("Links …")}
         </button>
         <button on:click=move |_| shown.toggle(Section::DiskAndClock)>{t("Disk and clock …")}</button>
-        {is_up.then(|| view! { <MenuItem words="Pause" command=Command::Pause act=pause /> })}
+        {(is_up && page.offers(Fault::Pause))
+            .then(|| view! { <MenuItem words="Pause" command=Command::Pause act=pause /> })}
         <MembershipItems id />
     }
 }
@@ -172,7 +178,8 @@ fn MembershipItems(id: ServerId) -> impl IntoView {
     let page = use_page();
     let who = Who::Server(id);
     let is_possible = move |action: &Action| {
-        page.cluster.with_untracked(|cluster| cluster.protocol.refuses(action, &cluster.bugs).is_none())
+        page.offers_action(action)
+            && page.cluster.with_untracked(|cluster| cluster.protocol.refuses(action, &cluster.bugs).is_none())
     };
 
     page.cluster.with_untracked(|cluster| cluster.server(id).cloned()).map(|server| {
@@ -219,7 +226,8 @@ pub fn DiskAndClockItems(id: ServerId) -> impl IntoView {
     page.cluster.with_untracked(|cluster| cluster.server(id).cloned()).map(|server| {
         view! {
             {disk_and_clock_actions(page, id, &server).into_iter().enumerate().map(item).collect_view()}
-            {(server.condition != Condition::Down).then(|| view! { <ClockField id pace=server.pace /> })}
+            {(server.condition != Condition::Down && page.offers(Fault::Clock))
+                .then(|| view! { <ClockField id pace=server.pace /> })}
         }
     })
 }
@@ -254,6 +262,7 @@ fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerState) -> Vec
     page.cluster.with_untracked(|cluster| {
         actions.retain(|(_, action)| cluster.protocol.refuses(action, &cluster.bugs).is_none())
     });
+    actions.retain(|(_, action)| page.offers_action(action));
     actions
 }
 

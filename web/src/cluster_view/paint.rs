@@ -10,6 +10,7 @@ use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::description::{message_in_words, message_name};
+use raft_sim_picture::mechanisms::Mechanism;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
@@ -122,7 +123,7 @@ fn publish_layout(page: Page, playback: &Playback, screen: &Screen, moment: &Mom
     let has_diagram = untrack(|| page.story_diagram()).is_some();
     page.state::<OtherMessages>().count.set_if_new(if has_diagram { 0 } else { moment.other_messages });
 
-    let targets = if playback.is_playing() { Vec::new() } else { targets(playback, moment, &screen.picture) };
+    let targets = if playback.is_playing() { Vec::new() } else { targets(moment, &screen.picture) };
     if !targets.is_empty() {
         server_middles::follow(page);
     }
@@ -132,7 +133,7 @@ fn publish_layout(page: Page, playback: &Playback, screen: &Screen, moment: &Mom
 /// Returns true if a picture that is too high shrinks. Otherwise, it scrolls.
 fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
     // The controls that lie over these pictures would not shrink with them.
-    if playback.is_staged() || playback.is_by_hand() {
+    if playback.level().is_some() || playback.is_by_hand() {
         return false;
     }
 
@@ -141,7 +142,7 @@ fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
         Layout::Tools => page.embed_options.has(Control::Faults),
         _ => false,
     };
-    has_fixed_area || playback.reader().is_some() || untrack(|| page.card()).is_some()
+    has_fixed_area || playback.is_lesson() || playback.reader().is_some() || untrack(|| page.card()).is_some()
 }
 
 /// Returns the mentions of the last registered sentence that has any. The viewer does not use them.
@@ -238,7 +239,9 @@ fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: 
     // At a stop, the author must not count on marks that the reader will not get.
     let is_at_drawn_stop = playback.caption_here().is_some() && playback.scenario().is_drawn();
     let wants_progress = layout_has_progress || (playback.is_by_hand() && !is_at_drawn_stop);
-    view.has_progress = wants_progress && observer.is_none_or(|id| playback.world().leader() == Some(id));
+    let allows_progress = !moment.has_chosen_parts || moment.mechanism_set().has(Mechanism::NextIndex);
+    view.has_progress =
+        wants_progress && allows_progress && observer.is_none_or(|id| playback.world().leader() == Some(id));
 }
 
 /// Returns the links that are drawn although they may be empty: the selected one, the one under the pointer, and those
@@ -263,8 +266,8 @@ fn extra_links(
 
 /// Returns the words beside the selected message and the one under the pointer.
 fn message_notes(playback: &Playback, selection: Option<Selection>, focus: Option<Fact>) -> Vec<(u64, String)> {
-    // A lesson has no notes, because they use terms of the paper that it may not have introduced yet.
-    if playback.is_lesson() {
+    // The notes use terms of the paper, which an author who chooses the parts may not have introduced yet.
+    if playback.is_lesson() || playback.labels().show.is_some() {
         return Vec::new();
     }
 
@@ -280,10 +283,11 @@ fn message_notes(playback: &Playback, selection: Option<Selection>, focus: Optio
 }
 
 /// Returns the messages that keyboard and pointer can select while time is paused.
-fn targets(playback: &Playback, moment: &Moment<'_>, picture: &Picture) -> Vec<Target> {
+fn targets(moment: &Moment<'_>, picture: &Picture) -> Vec<Target> {
     let target = |(id, area): &(u64, _)| {
         let message = moment.messages.iter().find(|message| message.id == *id)?;
-        let name = if playback.is_lesson() { message_name(moment, message) } else { common::kind(message.kind).into() };
+        let name =
+            if moment.has_chosen_parts { message_name(moment, message) } else { common::kind(message.kind).into() };
         Some(Target { id: *id, name: message_in_words(name, message), area: *area })
     };
     picture.messages.iter().take(MAX_TARGETS).filter_map(target).collect()

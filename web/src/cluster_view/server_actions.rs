@@ -91,7 +91,8 @@ fn FirstActions(id: ServerId, shown: ShownSection) -> impl IntoView {
         let is_redundant = move || action() == FirstAction::Isolate && is_isolated.get();
         let condition = move || role_and_condition.get().1;
         // The read modes say how the cluster is set up, which an exam can ask.
-        let is_hidden = move || page.embed_options.exam && action() == FirstAction::Read;
+        let is_secret = move || page.embed_options.exam && action() == FirstAction::Read;
+        let is_hidden = move || is_secret() || action().fault().is_some_and(|fault| !page.offers(fault));
         view! {
             <button
                 hidden=is_hidden

@@ -79,6 +79,7 @@ fn kinds(page: Page, chosen: &Kind) -> Vec<(Kind, Text)> {
     if page.scenario().programs.are_needed() {
         kinds.push((Kind::Other(Pairing::Raft), texts::RAFT.into()));
     }
+    kinds.extend(texts::rules_choice(&page.scenario()).map(|name| (Kind::Other(Pairing::Rules), name)));
     page.read(|playback| {
         for (index, branch) in playback.branches().iter().enumerate() {
             kinds.push((Kind::Other(Pairing::Branch(index)), texts::branch(playback.scenario(), branch).title));

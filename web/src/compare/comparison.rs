@@ -14,6 +14,7 @@ use raft_sim_engine::share_link::route::Workload;
 use raft_sim_engine::timeline::compare::{Contrast, Knob, Pair};
 use raft_sim_engine::timeline::{Branch, Timeline};
 use raft_sim_engine::world::World;
+use raft_sim_explain::storyboard::Walk;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Scenario, Set, Trigger, text};
@@ -43,6 +44,8 @@ pub enum Pairing {
     Contrast(Contrast),
     /// The user's program, and the Raft of this project.
     Raft,
+    /// The open run, and the same steps with the correct rules.
+    Rules,
     /// The three replication modes.
     Modes(Workload),
     /// Two runs from another part of the page.
@@ -284,6 +287,10 @@ fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {
             let [program, raft] = texts::PROGRAM.map(|name| Name::of(name.into()));
             vec![open_run_as(program), Side::new(raft, for_raft(here, playback.end()))]
         }
+        Pairing::Rules => {
+            let [broken, correct] = texts::rule_sides(here).ok_or(texts::NO_BROKEN_RULE)?.map(Name::of);
+            vec![open_run_as(broken), Side::new(correct, with_correct_rules(here))]
+        }
         Pairing::Modes(workload) => {
             let side = |(mode, scenario)| Side::new(texts::cluster(Knob::REPLICATION, mode), scenario);
             Setup::of(*workload).scenarios().into_iter().enumerate().map(side).collect()
@@ -295,6 +302,18 @@ fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {
     })
 }
 
+/// Returns a scenario without its bugs and edited rules, and without the claims and texts that were about them.
+fn with_correct_rules(broken: &Scenario) -> Scenario {
+    let mut correct = Scenario { bugs: Vec::new(), rules: Vec::new(), ..broken.clone() };
+    for step in &mut correct.steps {
+        // Multi-Paxos has some actions only with a bug.
+        step.actions.retain(|action| correct.protocol.refuses(action, &[]).is_none());
+        step.actions.retain(|action| !matches!(action, Action::Expect { .. }));
+    }
+    correct.hide_outdated_texts();
+    correct
+}
+
 /// Returns the period from the earliest write that counts to the end of the runs.
 fn measured_period(playback: &Playback, pairing: &Pairing, sides: &[Side], played: Time) -> Range<Time> {
     let load_change = sides.iter().map(|side| last_load_change(side.timeline.scenario())).max().unwrap_or_default();
@@ -304,6 +323,7 @@ fn measured_period(playback: &Playback, pairing: &Pairing, sides: &[Side], playe
             let other = &playback.branches()[*index];
             (other.from.max(load_change), other.end.max(played))
         }
+        Pairing::Rules => (load_change, played.max(Walk::at_stop(playback.scenario(), usize::MAX).world().now())),
         Pairing::Contrast(_) | Pairing::Raft => (load_change, played),
         Pairing::Modes(workload) => {
             let start = Setup::of(*workload).start;

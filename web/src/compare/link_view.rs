@@ -62,6 +62,10 @@ fn route(model: &Model, comparison: &Comparison) -> Option<Route> {
     match comparison.pairing {
         Pairing::Contrast(_) if has_program(&comparison.sides) => None,
         Pairing::Contrast(_) => Some(Route { place: Place::Scenario(model.playback.shared_scenario()), ..route }),
+        Pairing::Rules => {
+            let place = Place::Scenario(model.playback.shared_scenario());
+            Some(Route { place, overlay: Some(Overlay::CompareRules), ..route })
+        }
         Pairing::Modes(workload) => Some(Overlay::CompareModes(workload).into()),
         // A link contains only one branch. But an unchanged story of the library opens with a second one, its *fix*,
         // so the route that opened it can stand for both runs.

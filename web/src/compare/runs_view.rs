@@ -88,6 +88,8 @@ fn draw(comparison: &Comparison, side: usize, width: f64, is_moving: bool) -> Pi
     let mut moment = Moment::of(timeline.run().world(), timeline.records());
     moment.read_scenario_as(timeline.scenario(), comparison.labels.says_drawn || timeline.scenario().looks_drawn());
 
+    moment.obey_show(&comparison.labels);
+
     let is_of_modes = matches!(comparison.pairing, Pairing::Modes(_));
     if is_of_modes {
         // The modes write only a load, whose values mean nothing.

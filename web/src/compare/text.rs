@@ -30,6 +30,8 @@ pub const RAFT: &str = "Your program and the built-in Raft";
 pub const PROGRAM: [&str; 2] = ["your program", "the built-in Raft"];
 /// The message if no program runs.
 pub const NO_PROGRAM: &str = "The servers do not run your program yet. Run it first.";
+/// The message if the run has the rules of the paper.
+pub const NO_BROKEN_RULE: &str = "This run has no bug and no edited rule.";
 /// The names of the two clusters.
 pub const SIDES: [&str; 2] = ["First", "Second"];
 /// The label of the additional writes.
@@ -86,6 +88,24 @@ impl Name {
     /// Returns a name that can be any words.
     pub fn quoted(title: Text) -> Name {
         Name { subject: text!("the run “{title}”", title = &title), title }
+    }
+}
+
+/// Returns the choice that compares a run with its correct version; `None` if it is correct, or needs a program.
+pub fn rules_choice(run: &Scenario) -> Option<Text> {
+    let broken =
+        if run.bugs.is_empty() { text!("With and without the edited rule") } else { text!("With and without the bug") };
+    rule_sides(run).map(|_| broken)
+}
+
+/// Returns the names of those two runs.
+pub fn rule_sides(run: &Scenario) -> Option<[Text; 2]> {
+    match (run.bugs.is_empty(), run.rules.is_empty()) {
+        // In an exercise about rules, the paper's rule is the solution.
+        _ if run.programs.are_needed() || !run.rules_to_write.is_empty() => None,
+        (true, true) => None,
+        (true, false) => Some([text!("the run with the edited rule"), text!("the run with the paper's rule")]),
+        (false, _) => Some([text!("the run with the bug"), text!("the run without the bug")]),
     }
 }
 

@@ -36,6 +36,7 @@ pub fn open(page: Page) {
     match page.branches.get_untracked().checked_sub(1) {
         Some(latest) => show(page, Pairing::Branch(latest)),
         None if page.scenario().programs.are_needed() => show(page, Pairing::Raft),
+        None if texts::rule_sides(&page.scenario()).is_some() => show(page, Pairing::Rules),
         None if page.scenario().protocol == Protocol::MultiPaxos => vary(page, Knob::PROTOCOL),
         None => vary(page, Knob::REPLICATION),
     }
@@ -70,6 +71,7 @@ pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) -> bool {
     match overlay {
         Overlay::CompareModes(workload) => show(page, Pairing::Modes(*workload)),
         Overlay::CompareProgram => show(page, Pairing::Raft),
+        Overlay::CompareRules => show(page, Pairing::Rules),
         Overlay::CompareBranch => {
             let Some(pairing) = branch_or_given_runs(last_shown, branch_count, is_return) else {
                 // An open notice stays, because it may say that the run itself differs from the link.
@@ -108,6 +110,7 @@ pub fn show(page: Page, pairing: Pairing) {
         Pairing::Branch(_) | Pairing::Given(_) => Overlay::CompareBranch,
         Pairing::Contrast(_) => Overlay::CompareSettings,
         Pairing::Raft => Overlay::CompareProgram,
+        Pairing::Rules => Overlay::CompareRules,
         Pairing::Modes(workload) => Overlay::CompareModes(workload),
     }));
     page.state::<Chosen>().0.set(Some(pairing));

@@ -8,6 +8,7 @@ use raft_core::Time;
 use raft_sim_engine::metrics::{WriteFigures, Writes};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
+use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -15,12 +16,15 @@ use raft_sim_scenario::text::Text;
 use super::load_marks::Marks;
 use super::slow_writes_link::SlowWritesLink;
 use crate::dom::flow::{Repeat, When};
-use crate::drawing::geometry::tenths;
-use crate::drawing::load_charts::{Label, Plot, Readings, columns};
+use crate::drawing::geometry::{scrub, tenths};
+use crate::drawing::load_charts::{Label, Plot, Readings, columns, percent};
 use crate::state::app_state::use_page;
 use crate::state::playback::Playback;
-use crate::text::common::length;
+use crate::text::common::{self, length};
 use crate::text::language::{t, verbatim};
+
+/// The width for which the ticks are chosen. It gives at most six, whose words fit on a phone.
+const WIDTH_FOR_TICKS: f64 = 500.0;
 
 /// The columns of a run, including those after the present moment.
 #[derive(Clone, PartialEq, Default)]
@@ -96,6 +100,8 @@ pub fn StillCharts(writes: Option<Writes>) -> impl IntoView {
 fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, readings: Memo<Readings>, is_live: bool) -> impl IntoView {
     let rates = Memo::new(move |_| series.with(|series| Plot::of_rates(&series.columns, span.get())));
     let latencies = Memo::new(move |_| series.with(|series| Plot::of_latencies(&series.columns, span.get())));
+    let page = use_page();
+    let says_saved = move || page.watch(|playback| !ShownParts::of(playback.labels()).has(RaftPart::Commits));
     let latency = |time: Option<Time>| time.map_or_else(|| "–".to_owned(), length);
 
     view! {
@@ -106,7 +112,7 @@ fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, readings: Memo<Reading
                     <span class="load-value">
                         <b>{move || grouped(readings.get().committed)}</b>
                         " "
-                        <span class="load-key">{t("committed")}</span>
+                        <span class="load-key">{move || t(if says_saved() { "saved" } else { "committed" })}</span>
                     </span>
                     <span class="load-key dashed">
                         {move || t(text!("{rate} offered", rate = grouped(readings.get().offered)))}
@@ -124,11 +130,28 @@ fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, readings: Memo<Reading
                 </p>
                 <PlotView plot=latencies />
                 {is_live.then(|| view! { <Marks span /> })}
-                <div class="ends" aria-hidden="true">
-                    <span>"0"</span>
-                    <span>{move || length(span.get())}</span>
-                </div>
+                <TimeTicks span />
             </div>
+        </div>
+    }
+}
+
+/// The times under the charts.
+#[component]
+fn TimeTicks(span: Memo<Time>) -> impl IntoView {
+    let step = Memo::new(move |_| scrub::tick(span.get().0, WIDTH_FOR_TICKS));
+    let tick = move |number: usize| {
+        let at = move || Time(number as u64 * step.get());
+        view! {
+            <span style:left=move || {
+                tenths(percent(at(), span.get())) + "%"
+            }>{move || if number == 0 { "0".into() } else { common::tick(at(), step.get()) }}</span>
+        }
+    };
+
+    view! {
+        <div class="load-ticks" aria-hidden="true">
+            <Repeat count=move || (span.get().0 / step.get()) as usize + 1 children=tick />
         </div>
     }
 }

@@ -44,6 +44,7 @@ struct PlacedMark {
     listed: Vec<LoadMark>,
     /// The start of its name, in pixels.
     left: f64,
+    is_in_second_row: bool,
 }
 
 /// The signals from which the layer is drawn.
@@ -94,9 +95,17 @@ pub(super) fn Marks(span: Memo<Time>) -> impl IntoView {
     let width = RwSignal::new(0.0);
     element.on_load(move |element| watch_size(&element, move |new_width, _| _ = width.try_set(new_width)));
 
-    let marks = Memo::new(move |_| page.watch(|playback| marks(&playback.history)));
+    let is_figure = page.embed_options.is_chart_figure;
+    let marks = Memo::new(move |_| {
+        let mut marks = page.watch(|playback| marks(&playback.history));
+        // An author who labels a figure has named all that matters in it.
+        if is_figure && marks.iter().any(|mark| mark.is_authored) {
+            marks.retain(|mark| mark.is_authored);
+        }
+        marks
+    });
     let is_dense = Memo::new(move |_| marks.read().len() as f64 * DENSE_DISTANCE > width.get());
-    let named = Memo::new(move |_| place_marks(&marks.read(), span.get(), width.get()));
+    let named = Memo::new(move |_| place_marks(&marks.read(), span.get(), width.get(), is_figure));
     let layer = Layer { span, width, marks, is_dense, named };
     let now_percent = move || percent(page.moment.get().1, span.get()).min(100.0);
 
@@ -137,7 +146,8 @@ fn MarkButton(named: Memo<Vec<PlacedMark>>, index: usize) -> impl IntoView {
 
     view! {
         <button
-            class=follow(|placed| if placed.mark.kind == MarkKind::Fault { "failed".into() } else { String::new() })
+            class:failed=move || named.read().get(index).is_some_and(|placed| placed.mark.kind == MarkKind::Fault)
+            class:second-row=move || named.read().get(index).is_some_and(|placed| placed.is_in_second_row)
             style:left=follow(|placed| tenths(placed.left) + "px")
             title=follow(tooltip)
             aria-label=follow(button_name)
@@ -157,8 +167,8 @@ fn tooltip(placed: &PlacedMark) -> String {
     placed.listed.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the marks whose names fit above charts of this width.
-fn place_marks(marks: &[LoadMark], span: Time, width: f64) -> Vec<PlacedMark> {
+/// Returns the marks whose names fit above charts of this width, in one row or in two.
+fn place_marks(marks: &[LoadMark], span: Time, width: f64, has_second_row: bool) -> Vec<PlacedMark> {
     let name_width = |mark: &LoadMark| NAME_FONT.width(&t(&mark.name)) + NAME_PADDING;
     let name_length = |mark: &LoadMark| Time((span.0 as f64 * name_width(mark) / width.max(1.0)) as u64);
 
@@ -175,12 +185,18 @@ fn place_marks(marks: &[LoadMark], span: Time, width: f64) -> Vec<PlacedMark> {
     let names: Vec<_> = groups.iter().map(|group| measure(&group[0])).collect();
     let rooms = place_names(&names, width + NAME_OVERHANG);
 
+    let left_over = names.iter().zip(&rooms).filter(|(_, room)| has_second_row && room.is_none());
+    let mut lower_rooms =
+        place_names(&Vec::from_iter(left_over.map(|(name, _)| *name)), width + NAME_OVERHANG).into_iter();
+
     let mut placed = Vec::new();
     let mut listed = Vec::new();
     for (group, room) in groups.iter().zip(rooms) {
         listed.extend_from_slice(group);
-        if let Some(room) = room {
-            placed.push(PlacedMark { mark: group[0].clone(), listed: std::mem::take(&mut listed), left: room.start });
+        let is_in_second_row = room.is_none();
+        if let Some(room) = room.or_else(|| lower_rooms.next().flatten()) {
+            let listed = std::mem::take(&mut listed);
+            placed.push(PlacedMark { mark: group[0].clone(), listed, left: room.start, is_in_second_row });
         }
     }
     placed

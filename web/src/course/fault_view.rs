@@ -94,7 +94,12 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
             Some(band_on_wall_above(page, b).unwrap_or(band_between(upper, lower, upper.right + OVERHANG)))
         }
     };
-    faults.iter().copied().filter_map(|fault| Some((fault, area(fault)?))).collect()
+
+    // A picture that has shrunk to fit has more units than pixels.
+    let scale = page.with(|model| model.cluster_screen.scale());
+    let in_pixels =
+        |area: Rect| Rect::new(area.left / scale, area.top / scale, area.right / scale, area.bottom / scale);
+    faults.iter().copied().filter_map(|fault| Some((fault, in_pixels(area(fault)?)))).collect()
 }
 
 fn rows_from_top(page: Page) -> Vec<Row> {

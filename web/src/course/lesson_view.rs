@@ -89,7 +89,11 @@ pub fn LessonHead() -> impl IntoView {
 
     if page.is_embed {
         return view! {
-            <h2 class:unseen=page.embed_options.exam id="lesson-name">
+            <h2
+                class:unseen=page.embed_options.exam
+                    || (page.embed_options.is_inline && !page.embed_options.has_story_title)
+                id="lesson-name"
+            >
                 {name}
             </h2>
         }
@@ -148,8 +152,29 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
             <p class="stop-price">{at_stop(price)}</p>
             {(!page.is_embed).then(|| view! { <TrialLinks /> })}
             {(!page.is_embed).then(|| view! { <ProofLink /> })}
+            {page.is_embed.then(|| view! { <TextCopies /> })}
         </div>
     }
+}
+
+/// Invisible copies of the texts. With them, an embed that fits its texts has room for the longest one at each stop.
+#[component]
+fn TextCopies() -> impl IntoView {
+    let page = use_page();
+    let texts = Memo::new(move |_| {
+        page.lesson.with_some(|lesson| Vec::from_iter(lesson.script.stops().iter().map(|stop| stop.text.clone())))
+    });
+
+    let copy = |text: String| {
+        view! {
+            <div class="text-room" aria-hidden="true">
+                <p class="room-caption">
+                    <b data-words=authored(text) />
+                </p>
+            </div>
+        }
+    };
+    view! { <Anew view=move || texts.get().into_iter().map(copy).collect_view() /> }
 }
 
 /// Returns the open lesson while it waits at its last stop, and subscribes to it.

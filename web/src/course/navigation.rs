@@ -17,7 +17,7 @@ use super::chunks::COURSE;
 use super::{lesson_link, text as course_text};
 use crate::dom::browser;
 use crate::dom::signal::react;
-use crate::state::activity::Activity;
+use crate::state::activity::{Activity, END, stop_name};
 use crate::state::app_state::Page;
 use crate::state::chapter_link::{self, go};
 use crate::state::course::{Course, Watch};
@@ -90,7 +90,8 @@ fn at_linked_stop(page: Page, course: &Course, mut lesson: OpenLesson, route: &R
     let count = lesson.stops().len() + usize::from(has_summary);
 
     let stop = route.stop.as_deref().unwrap_or("1");
-    let Some(number) = stop.parse().ok().filter(|number: &usize| (1..=count).contains(number)) else {
+    let number = if stop == stop_name(END) { Some(lesson.stops().len()) } else { stop.parse().ok() };
+    let Some(number) = number.filter(|number: &usize| (1..=count).contains(number)) else {
         page.show_error(course_text::NO_LESSON, texts::so_many_stops(count), ["stop=", stop].concat());
         return None;
     };

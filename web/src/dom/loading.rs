@@ -25,8 +25,10 @@ pub enum Chunk {
     Game,
     /// The whiteboard.
     Whiteboard,
-    /// The cards with their reasons, the charts of a load, the glossary, and the repairs of a text.
+    /// The cards with their reasons, the glossary, and the repairs of a text.
     Details,
+    /// The charts of a load, and the dashboard of an embed.
+    Charts,
     /// The diagram of the roles, and the sequence diagram.
     Diagrams,
     /// The actions on a server, in its menu and on its card.
@@ -43,6 +45,7 @@ impl Chunk {
             Chunk::Game => "game",
             Chunk::Whiteboard => "board",
             Chunk::Details => "details",
+            Chunk::Charts => "charts",
             Chunk::Diagrams => "diagrams",
             Chunk::Menu => "menu",
             Chunk::Tools => "tools",

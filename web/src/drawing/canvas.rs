@@ -173,6 +173,7 @@ fn class(subject: Subject, access: Access) -> &'static str {
         Subject::Client(_) => "client",
         Subject::Log(_) => "log-row",
         Subject::Entry(_, EntryState::Committed) => "cell committed",
+        Subject::Entry(_, EntryState::CommittedInMemory) => "cell committed unsaved",
         Subject::Entry(_, EntryState::Stored) => "cell stored",
         Subject::Entry(_, EntryState::Unsaved) => "cell unsaved",
         Subject::Entry(..) => "cell folded",

@@ -30,14 +30,18 @@ pub struct LoadMark {
     pub name: Text,
     /// Its kind.
     pub kind: MarkKind,
+    /// True if its name is that of a line `mark`.
+    pub is_authored: bool,
 }
 
 impl LoadMark {
-    /// Returns true if this is a request whose name would displace that of its possible cause. `name_length` is the time
+    /// Returns true if its name would displace an author's, or that of a request's possible cause.
+    /// `name_length` is the time
     /// that the earlier name covers in the chart.
     pub fn gives_way_to(&self, earlier: &LoadMark, name_length: Time) -> bool {
         let is_close = self.at.since(earlier.at) < AFTERMATH.min(name_length);
-        is_close && self.kind == MarkKind::Request && earlier.kind != MarkKind::Request
+        let is_weaker = (self.kind == MarkKind::Request && earlier.kind != MarkKind::Request) || earlier.is_authored;
+        is_close && is_weaker && !self.is_authored
     }
 }
 
@@ -81,14 +85,21 @@ pub fn place_names(names: &[(f64, f64)], row_width: f64) -> Vec<Option<Range<f64
 }
 
 /// Returns the mark of one moment, which names the last of its most important changes. A user who pauses the run makes
-/// all changes at one moment.
+/// all changes at one moment. An author's `mark` replaces that name.
 fn mark(moment: &[ListedRecord]) -> Option<LoadMark> {
     let changes = moment.iter().filter_map(|item| Some((&item.record, describe(&item.record.what)?)));
-    let (record, (kind, name)) = changes.max_by_key(|(_, (kind, _))| *kind)?;
+    let main_change = changes.max_by_key(|(_, (kind, _))| *kind);
+    for item in moment.iter().rev() {
+        if let What::Marks(name) = &item.record.what {
+            let kind = main_change.map_or(MarkKind::Other, |(_, (kind, _))| kind);
+            return Some(LoadMark { at: item.record.at, name: name.clone().into(), kind, is_authored: true });
+        }
+    }
+    let (record, (kind, name)) = main_change?;
 
     // One name covers all changes of the same sort.
     let name = describe_links(&record.what, moment).or_else(|| describe_servers(&record.what, moment)).unwrap_or(name);
-    Some(LoadMark { at: record.at, name, kind })
+    Some(LoadMark { at: record.at, name, kind, is_authored: false })
 }
 
 /// Counts the servers to which the same thing happens at one moment; `None` for a single one.
@@ -200,6 +211,8 @@ mod tests {
             ("set backtrack term", "Log repair by term"),
             ("crash S3", "S3 crashes"),
             ("crash S1\ncrash S2\ncrash S3", "3 servers crash"),
+            ("crash S3\nmark power cut", "power cut"),
+            ("mark lunch", "lunch"),
             ("set load off", "0 writes/s"),
             ("set load 3000/s\nset ordered-links on", "3,000 writes/s"),
             ("set latency 50ms on S1->S2\nset latency 50ms on S2->S1", "S1–S2: Network latency 50 ms"),

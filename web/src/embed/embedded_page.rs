@@ -12,7 +12,9 @@ use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::Page;
-use crate::state::embed_options::{STAGED_HEIGHT, story_height};
+use crate::state::embed_options::{CHART_FIGURE_HEIGHT, STAGED_HEIGHT, story_height};
+use crate::state::open_lesson::OpenLesson;
+use crate::state::playback::Playback;
 use crate::text::common;
 
 /// The height of the strip with a caption. `styles/embed.css` has the same value.
@@ -32,8 +34,10 @@ pub fn begin(page: Page) {
         browser::set(&root, "data-like", "raftscope");
     }
 
+    let is_seeking = Memo::new(move |_| page.watch(Playback::is_seeking));
     react(move || {
         page.layout.track();
+        is_seeking.track();
         browser::set(&root, "data-view", &page.fitted_embed_options().view());
         scheduler::later(0, move || report_height(page));
     });
@@ -68,18 +72,43 @@ pub fn set_unread(page: Page, is_unread: bool) {
 /// Sends the preferred height to the embedding page.
 pub fn report_height(page: Page) {
     let width = browser::width();
-    if width > 0.0 {
+    if width > 0.0 && (post_message::has_sent_height(page) || is_complete(page)) {
         post_message::resize(page, preferred_height(page, width));
     }
+}
+
+/// Marks an embed whose first run waits for a download.
+pub fn set_opening(page: Page, is_opening: bool) {
+    if page.is_embed {
+        browser::set_or_remove(&browser::root(), "data-opening", is_opening.then_some(""));
+        scheduler::later(0, move || report_height(page));
+    }
+}
+
+/// Returns true once everything that decides the height is there, so that the text under the embed moves only once.
+fn is_complete(page: Page) -> bool {
+    let wants_dashboard = page.embed_options.has_dashboard() || untrack(|| page.trial()).is_some();
+    if wants_dashboard && page.layout.get_untracked() == Layout::Tools {
+        return browser::find(".dashboard-content").is_some() && !page.read(Playback::is_seeking) && !is_opening();
+    }
+    !is_opening()
+}
+
+fn is_opening() -> bool {
+    browser::root().has_attribute("data-opening")
 }
 
 fn preferred_height(page: Page, width: f64) -> i32 {
     if browser::root().has_attribute("data-slide") {
         // A slide has the aspect ratio 16:9.
         width as i32 * 9 / 16
-    } else if page.embed_options.is_inline && !page.has_lesson() && page.can_open_in_viewer() {
+    } else if page.embed_options.is_chart_figure {
+        CHART_FIGURE_HEIGHT
+    } else if page.embed_options.is_inline && (page.has_lesson() || page.can_open_in_viewer()) {
         // An experiment with the story must not move the text around it either.
         page.embed_options.inline_height(width as i32)
+    } else if page.lesson.with_untracked(|lesson| lesson.as_ref().is_some_and(OpenLesson::is_plain)) {
+        story_height(width as i32)
     } else if page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Whiteboard {
         STAGED_HEIGHT as i32
     } else if page.is_in_viewer() {

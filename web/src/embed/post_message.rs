@@ -135,7 +135,7 @@ fn execute(page: Page, request: Request, reply: Reply) {
         Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
         Request::Seek(to) => {
             page.poster.set(false);
-            page.seek(to);
+            stops::seek(page, to);
         }
         Request::Speed(pace) => page.set_pace(Some(pace)),
         Request::Theme(name) => {
@@ -258,6 +258,11 @@ pub fn resize(page: Page, height: i32) {
             send_height(&partner, height);
         }
     }
+}
+
+/// Returns true once the embedding page has got a height.
+pub fn has_sent_height(page: Page) -> bool {
+    page.state::<Conversation>().sent_height.get() > 0
 }
 
 /// Sends the height in two other protocols: of learning management systems (`lti.frameResize`, for Canvas), and of

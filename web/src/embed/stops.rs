@@ -1,11 +1,16 @@
-//! The stops of a story, as the embedding page sees them: the command `go-to-stop`, and the message `current-stop`.
+//! The stops of a story or a lesson, as the embedding page sees them: the commands `go-to-stop` and `seek`,
+//! and the message `current-stop`.
+
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
-use raft_sim_engine::share_link::route::Route;
+use raft_core::Time;
+use raft_sim_engine::share_link::route::{Place, Route};
 
 use crate::state::activity::{END, is_stop_of_story, stop_name};
 use crate::state::app_state::Page;
+use crate::state::open_lesson::OpenLesson;
 use crate::state::playback::StoryCommand;
 
 /// The viewer's position in its story.
@@ -17,8 +22,15 @@ pub struct CurrentStop {
 }
 
 impl CurrentStop {
-    /// Returns `None` outside the viewer.
+    /// Returns `None` outside the viewer and lessons.
     pub fn of(page: Page) -> Option<CurrentStop> {
+        if let Some(lesson) = page.lesson.get_untracked() {
+            // A detour stays at the stop of its choice.
+            let index = lesson.detour.as_deref().map_or(lesson.stop_index, |(choice, _)| *choice);
+            let stop_count = lesson.script.stops().len();
+            return Some(CurrentStop { position: stop_count.min(index + 1), stop_count });
+        }
+
         page.read(|playback| {
             let reader = playback.reader()?;
             // A run can end before it reaches all stops of its text.
@@ -39,7 +51,7 @@ pub fn message_fields(current: Option<CurrentStop>) -> [(&'static str, JsValue);
 
 /// Plays the way to a position. A reader who has left the story for an experiment returns to it.
 pub fn go_to(page: Page, position: usize) -> Result<(), String> {
-    if !page.is_in_viewer() {
+    if CurrentStop::of(page).is_none() {
         return_to_story(page);
     }
 
@@ -49,15 +61,40 @@ pub fn go_to(page: Page, position: usize) -> Result<(), String> {
         return Err(format!("go-to-stop: the story has no stop {position}; write a number up to {last}, or \"end\""));
     }
 
-    page.turn(StoryCommand::PlayTo(position));
+    match page.lesson.get_untracked() {
+        Some(lesson) => {
+            let main_line = OpenLesson { detour: None, ..lesson };
+            page.go(main_line.at(position.clamp(1, current.stop_count) - 1, None).route());
+        }
+        None => _ = page.turn(StoryCommand::PlayTo(position)),
+    }
     Ok(())
+}
+
+/// Goes to a time. An inline embed stays inline, so a lesson goes to its last stop up to then.
+pub fn seek(page: Page, time: Time) {
+    match page.lesson.get_untracked() {
+        Some(lesson) if page.embed_options.is_inline => {
+            let run = &lesson.stop().run;
+            let mut own_stops = lesson.stops().iter().enumerate().filter(|(_, stop)| Arc::ptr_eq(&stop.run, run));
+            let first = own_stops.next().map_or(0, |(index, _)| index);
+            let index = own_stops.rfind(|(_, stop)| stop.at <= time).map_or(first, |(index, _)| index);
+            if index != lesson.stop_index {
+                page.go(lesson.at(index, None).route());
+            }
+        }
+        None if page.embed_options.is_inline && page.is_in_viewer() => _ = page.turn(StoryCommand::Seek(time)),
+        _ => page.seek(time),
+    }
 }
 
 fn return_to_story(page: Page) {
     let Some(sandbox) = untrack(|| page.activity()).sandbox().cloned() else { return };
     match sandbox.back {
         // The way back has the story without the reader's changes.
-        Some(back) if is_stop_of_story(&back) => _ = page.go(Route::clone(&back)),
+        Some(back) if is_stop_of_story(&back) || matches!(back.place, Place::Lesson(_) | Place::Text(_)) => {
+            _ = page.go(Route::clone(&back))
+        }
         _ if page.can_open_in_viewer() => page.open_in_viewer(0),
         _ => {}
     }

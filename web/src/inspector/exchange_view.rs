@@ -135,9 +135,15 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
         }
     };
 
+    let offered_moves = move || {
+        let mut moves = card.with(|card| card.moves.clone());
+        moves.retain(|(command, _)| page.offers_move(*command));
+        moves
+    };
+
     view! {
         <div class="message-moves" hidden=move || card.with(|card| card.moves.is_empty())>
-            <Each items=move || card.with(|card| card.moves.clone()) children=move_button />
+            <Each items=offered_moves children=move_button />
         </div>
         <When holds=move || card.with(|card| card.back.is_some())>
             <button on:click=go_back>{back_label}</button>

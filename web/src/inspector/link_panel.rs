@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 
@@ -34,7 +35,9 @@ pub fn LinkCard(a: ServerId, b: ServerId) -> impl IntoView {
     view! {
         <CardFrame name=common::link(a, b)>
             <div class="actions">
-                <button on:click=cut>{t(texts::CUT_BOTH)}</button>
+                <button hidden=move || !page.offers(Fault::Partition) on:click=cut>
+                    {t(texts::CUT_BOTH)}
+                </button>
                 <button on:click=heal>{t(texts::HEAL_BOTH)}</button>
             </div>
             <DirectionSettings from=a to=b />
@@ -117,7 +120,11 @@ fn DirectionSwitches(from: ServerId, to: ServerId) -> impl IntoView {
 
     view! {
         <div class="actions">
-            <button aria-pressed=move || state.get().is_cut.to_string() on:click=toggle_cut>
+            <button
+                hidden=move || !state.get().is_cut && !page.offers(Fault::Partition)
+                aria-pressed=move || state.get().is_cut.to_string()
+                on:click=toggle_cut
+            >
                 {t(texts::cut(from, to))}
             </button>
             <button aria-pressed=move || state.get().is_held.to_string() on:click=toggle_hold>
@@ -233,7 +240,7 @@ fn LinkMessage(listed: Memo<Vec<ListedMessage>>, id: u64, name: Text) -> impl In
                 <button aria-label=hold_aria_label on:click=move |_| act(Command::Hold)>
                     {move || t(hold_label())}
                 </button>
-                {button("Drop", Command::Drop)}
+                {page.offers(Fault::Drop).then(|| button("Drop", Command::Drop))}
                 {button("Deliver now", Command::Deliver)}
             </div>
         </li>

@@ -48,7 +48,7 @@ fn of_server(id: ServerId, playback: &Playback, moment: &Moment<'_>) -> Option<P
 
     let has_role = moment.parts.has(RaftPart::Roles) || !server.is_up();
     let detail = if has_role { drawn::role(shown.role, shown.condition).into() } else { text!("running") };
-    let fields = if playback.is_lesson() {
+    let fields = if moment.has_chosen_parts {
         introduced_fields(server, shown, moment)
     } else {
         server_fields::variables(playback.world(), id).into_iter().chain(applied_value(server)).collect()

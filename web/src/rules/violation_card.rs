@@ -33,7 +33,9 @@ pub fn RulesOffBanner() -> impl IntoView {
     let is_exercise = Memo::new(move |_| page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
 
     let banner = move || {
-        if page.embed_options.exam {
+        // The line is a caption. An embed like RaftScope has none, but its reader must know of a bug.
+        let options = page.embed_options;
+        if options.exam || !(options.has_caption || options.raftscope) {
             return None;
         }
 

@@ -78,6 +78,10 @@ pub struct EmbedForm {
     pub is_inline: bool,
     /// True if an inline embed shows its captions.
     pub has_captions: bool,
+    /// True if a picture stands in the place of an inline component until it has loaded.
+    pub has_poster: bool,
+    /// True if the charts are a figure without the cluster.
+    pub has_only_charts: bool,
     /// The colours.
     pub theme: Theme,
     /// The settings that readers can change.
@@ -97,12 +101,27 @@ impl EmbedForm {
 
     /// Returns true if the embed can have the shape of a slide.
     pub fn takes_slide(&self) -> bool {
-        self.is_component && !self.is_block && !self.is_inline
+        self.is_component && !self.is_block && !self.is_inline && !self.is_chart_figure()
     }
 
     /// Returns true if the embed can be inline.
     pub fn takes_inline(&self) -> bool {
         self.stop_count > 0 && !self.is_slide
+    }
+
+    /// Returns true if the code can have a picture of the embed.
+    pub fn takes_poster(&self) -> bool {
+        self.is_component && self.is_inline && !self.is_block && self.diagram().is_none()
+    }
+
+    /// Returns true if the charts can stand alone. The card of a trial and a slide need the cluster.
+    pub fn takes_chart_figure(&self) -> bool {
+        self.takes_dashboard() && self.has_charts && !self.is_slide && !matches!(self.source, Source::Trial(_))
+    }
+
+    /// Returns true if the embed is an inline figure of the charts.
+    pub fn is_chart_figure(&self) -> bool {
+        self.takes_chart_figure() && self.has_only_charts
     }
 
     /// Returns the choices for an inline embed, if the author wants one.
@@ -115,14 +134,19 @@ impl EmbedForm {
         })
     }
 
-    /// Returns the diagram that the embed shows. The form offers one for a whole story.
+    /// Returns true for a whole story, which can have a diagram in the place of the cluster.
+    pub fn takes_diagram(&self) -> bool {
+        self.takes_stop() && self.source != Source::Chapter
+    }
+
+    /// Returns the diagram that the embed shows.
     pub fn diagram(&self) -> Option<DiagramKind> {
-        if self.takes_stop() { self.diagram } else { None }
+        if self.takes_diagram() { self.diagram } else { None }
     }
 
     /// Returns true if the author can choose the stop at which the embed opens.
     pub fn takes_stop(&self) -> bool {
-        self.stop_count > 0 && self.opening() == Opening::Story
+        self.stop_count > 0 && self.opening() == Opening::Story && (self.source != Source::Chapter || self.is_inline)
     }
 
     /// Returns the stop at which the embed opens; `None` for the beginning of a story, and for a moment.
@@ -180,6 +204,7 @@ impl EmbedForm {
             is_story: self.is_story && !is_chapter,
             names_view: is_sandbox || (!is_chapter && has_logs != self.has_logs_by_default),
             dashboard: if self.takes_dashboard() { dashboard } else { Dashboard::default() },
+            is_chart_figure: self.is_chart_figure(),
             theme: self.theme,
             is_slide: self.is_slide,
             id: self.id.clone(),

@@ -8,7 +8,7 @@ use raft_sim_scenario::Scenario;
 
 use super::inline_embed::{InlineEmbed, LinkedStop};
 use crate::state::embed_options::dashboard::Dashboard;
-use crate::state::embed_options::{EmbedOptions, TALL_STORY};
+use crate::state::embed_options::{CHART_FIGURE_HEIGHT, CHARTS, EmbedOptions, TALL_STORY};
 use crate::state::workspace::DiagramKind;
 
 /// The data of a run for a snippet.
@@ -38,6 +38,10 @@ pub struct Run {
     pub picture: Option<&'static str>,
     /// The charts and controls under the picture.
     pub dashboard: Dashboard,
+    /// True if it is an inline figure of the charts alone.
+    pub is_chart_figure: bool,
+    /// The file of the picture that stands in the place of an inline component until it has loaded.
+    pub poster: Option<String>,
     /// The details of an inline embed; `None` for one with a box.
     pub inline: Option<InlineEmbed>,
     /// The stop at which it opens. A component has it as an attribute, which its author can edit.
@@ -122,6 +126,8 @@ impl Run {
             is_slide: false,
             picture: None,
             dashboard: Dashboard::default(),
+            is_chart_figure: false,
+            poster: None,
             inline: None,
             stop: None,
             id: String::new(),
@@ -131,6 +137,10 @@ impl Run {
     /// Returns the URL of the run as an embed.
     pub fn embed_url(&self) -> String {
         format!("{}?embed=1{}#{}", self.page, self.options("&", ""), self.fragment_with_stop())
+    }
+
+    fn is_inline(&self) -> bool {
+        self.inline.is_some() || self.is_chart_figure
     }
 
     fn fragment_with_stop(&self) -> String {
@@ -144,6 +154,9 @@ impl Run {
     pub fn height(&self) -> i32 {
         if let Some(inline) = &self.inline {
             return inline.height();
+        }
+        if self.is_chart_figure {
+            return CHART_FIGURE_HEIGHT;
         }
 
         let embed = EmbedOptions::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
@@ -160,8 +173,8 @@ impl Run {
 
         // A browser paints a background behind an iframe whose colour scheme differs from that of its content.
         let style = match self.theme {
-            Theme::Dark if self.inline.is_some() => " style=\"color-scheme: dark\"",
-            Theme::System if self.inline.is_some() => " style=\"color-scheme: light dark\"",
+            Theme::Dark if self.is_inline() => " style=\"color-scheme: dark\"",
+            Theme::System if self.is_inline() => " style=\"color-scheme: light dark\"",
             _ => "",
         };
         format!(
@@ -189,7 +202,11 @@ impl Run {
         let attributes = [
             ("id", self.inline.is_some().then(|| self.id.clone())),
             ("stop", self.stop.clone()),
-            ("height", self.inline.as_ref().map(|inline| inline.height().to_string())),
+            // A picture gives the component its own height.
+            (
+                "height",
+                self.inline.as_ref().filter(|_| self.poster.is_none()).map(|inline| inline.height().to_string()),
+            ),
         ];
         let written = |(name, value): (&str, Option<String>)| Some([" ", name, "=", quote, &value?, quote].concat());
         attributes.into_iter().filter_map(written).collect()
@@ -203,6 +220,19 @@ impl Run {
     /// Returns the content of the element, for print and for readers without JavaScript.
     fn fallback(&self) -> String {
         let url = escape_attribute(&format!("{}#{}", self.page, self.fragment_with_stop()));
+        if let Some(file) = &self.poster {
+            let shown = self
+                .inline
+                .iter()
+                .flat_map(|inline| &inline.stops)
+                .find(|stop| Some(stop.number.to_string()) == self.stop);
+            let alt = escape_attribute(shown.map_or(&self.title, |stop| &stop.caption));
+            let (src, height) = (escape_attribute(file), self.height());
+            return format!(
+                "<a href=\"{url}\"><img src=\"{src}\" alt=\"{alt}\" width=\"100%\" height=\"{height}\" class=\"nostretch\" /></a>"
+            );
+        }
+
         let link = format!("<a href=\"{url}\">{}</a>", escape_content(&self.title));
         let Some(name) = self.picture else { return link };
 
@@ -239,7 +269,7 @@ impl Run {
         let mut options = Vec::new();
         if let Some(theme) = self.theme.option() {
             options.push(("theme", String::from(theme)));
-        } else if self.inline.is_some() {
+        } else if self.is_inline() {
             // An inline component would follow its page.
             options.push(("theme", "system".into()));
         }
@@ -249,6 +279,21 @@ impl Run {
                 options.push(("caption", "1".into()));
             }
         }
+        if self.is_chart_figure {
+            options.extend([("inline", "1".into()), ("view", CHARTS.into())]);
+        } else {
+            options.append(&mut self.part_options());
+        }
+        if self.is_slide {
+            options.push(("slide", "1".into()));
+        }
+
+        options.iter().flat_map(|(name, value)| [separator, name, "=", quote, value, quote]).collect()
+    }
+
+    /// Returns the options that choose the parts and controls of an embed with a picture.
+    fn part_options(&self) -> Vec<(&'static str, String)> {
+        let mut options = Vec::new();
         if let Some(kind) = self.diagram {
             options.push(("view", kind.option().into()));
         } else if self.names_view {
@@ -259,11 +304,7 @@ impl Run {
             options.push(("controls", WITH_ACTIONS.into()));
         }
         options.append(&mut self.dashboard.options());
-        if self.is_slide {
-            options.push(("slide", "1".into()));
-        }
-
-        options.iter().flat_map(|(name, value)| [separator, name, "=", quote, value, quote]).collect()
+        options
     }
 
     fn script(&self, attributes: &str) -> String {

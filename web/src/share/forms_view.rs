@@ -7,11 +7,11 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_library::trials::OPENING_TIME;
 use raft_sim_engine::share_link::route::Place;
-use raft_sim_explain::export::Until;
+use raft_sim_explain::export::{Excerpt, Until, linked};
 
 use super::embed_form::{EmbedForm, Opening, Source};
 use super::embed_snippets::{Run, Theme};
-use super::export::MAX_EVENTS;
+use super::export::{MAX_EVENTS, picture_link};
 use super::inline_embed::InlineEmbed;
 use super::known_embeds::KnownEmbed;
 use super::moments::{Moment, MomentField, TickBox, moments};
@@ -20,7 +20,7 @@ use super::preview_view::EmbedPreview;
 use super::settings_view::SettingsChoice;
 use super::stop_links_view::{EmbedChoice, IdField, StopField, StopLinks, StoryEmbeds};
 use super::{subject_view, text as texts};
-use crate::dom::copy_and_save::CopyField;
+use crate::dom::copy_and_save::{CopyField, file_url};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
@@ -146,7 +146,7 @@ fn EmbedFields(
         has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
         has_actions: true,
         restarts_trial: true,
-        stop_count: subject_view::stops(page).len(),
+        stop_count: subject_view::stop_count(page),
         proposed_stop: proposed_stop(page),
         diagram: untrack(|| page.story_diagram()),
         theme: themes(is_component)[0].0,
@@ -196,7 +196,7 @@ fn EmbedFields(
     view! {
         <div class="with">
             <Anew view=stop_field />
-            <span hidden=move || !form.with(EmbedForm::takes_stop)>
+            <span hidden=move || !form.with(EmbedForm::takes_diagram)>
                 <DiagramField chosen=field(form, |form| &mut form.diagram) />
             </span>
             <span class="with" hidden=move || form.with(|form| form.is_staged() || form.diagram().is_some())>
@@ -214,11 +214,17 @@ fn EmbedFields(
                     <TickBox name="Without my changes" is_on=field(form, |form| &mut form.restarts_trial) />
                 </When>
             </When>
+            <When holds=move || form.with(EmbedForm::takes_chart_figure)>
+                <TickBox name="Only the charts" is_on=field(form, |form| &mut form.has_only_charts) />
+            </When>
             <When holds=move || form.with(EmbedForm::takes_inline)>
                 <TickBox name=texts::INLINE is_on=field(form, |form| &mut form.is_inline) />
             </When>
             <When holds=move || form.with(|form| form.is_inline)>
                 <TickBox name=texts::WITH_CAPTIONS is_on=field(form, |form| &mut form.has_captions) />
+            </When>
+            <When holds=move || form.with(EmbedForm::takes_poster)>
+                <TickBox name="With a picture while it loads" is_on=field(form, |form| &mut form.has_poster) />
             </When>
             <When holds=move || form.with(EmbedForm::takes_slide)>
                 <TickBox name=texts::FOR_SLIDE is_on=field(form, |form| &mut form.is_slide) />
@@ -228,7 +234,7 @@ fn EmbedFields(
             </When>
             <ThemeField is_component theme=field(form, |form| &mut form.theme) />
         </div>
-        <When holds=move || form.with(EmbedForm::takes_dashboard)>
+        <When holds=move || form.with(|form| form.takes_dashboard() && !form.is_chart_figure())>
             <SettingsChoice chosen=field(form, |form| &mut form.settings) />
         </When>
         <When holds=move || is_component && form.with(|form| form.is_inline)>
@@ -272,6 +278,9 @@ fn source(page: Page) -> Source {
 fn proposed_stop(page: Page) -> usize {
     let stop = match page.bookmark.get_untracked() {
         Some(bookmark) => bookmark.stop,
+        None if let Some(lesson) = page.lesson.get_untracked() => {
+            lesson.script.stops().len().min(lesson.stop_index + 1)
+        }
         None if subject_view::is_in_editor(page) => 1,
         None => page.read(Playback::stops_passed),
     };
@@ -294,15 +303,34 @@ fn preview_and_code(
     // The preview draws this story at this position.
     let (story, until) = match page.lesson.get_untracked() {
         Some(lesson) => {
-            let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
+            let stop = match form.opening() {
+                Opening::Story => lesson.script.stops().get(form.stop().unwrap_or(1) - 1)?,
+                _ => lesson.stop(),
+            };
             (Arc::new(stop.run.scenario().clone()), Until::Event(stop.event))
         }
         None => (page.shared_scenario(), until),
     };
 
-    let inline = form.inline_choice().map(|choice| InlineEmbed::of(&story, choice, MAX_EVENTS, in_language));
-    let linked = Run::of_route(link_base::get(), &route, page.shared_title(common::NAME));
-    let run = form.applied_to(Run { picture: hosted_picture(page), inline, ..linked });
+    let measured =
+        form.inline_choice().map(|choice| (InlineEmbed::measure(&story, choice, MAX_EVENTS, in_language), choice));
+    let inline = measured.as_ref().map(|(measured, choice)| {
+        let inline = InlineEmbed::of(measured, *choice, in_language);
+        match page.lesson.get_untracked() {
+            Some(lesson) => inline.with_stops_of(&lesson.script, in_language),
+            None => inline,
+        }
+    });
+    let poster_file =
+        (form.has_poster && form.takes_poster()).then(|| page.file_name(&format!("-{}.svg", form.stop().unwrap_or(1))));
+    let poster = poster_file.clone().zip(measured).and_then(|(file, (measured, _))| {
+        let excerpt = Excerpt::of_story(&story, None, until, MAX_EVENTS)?;
+        let svg = linked(&measured.poster(excerpt.end(), measured.height()), &picture_link(page, route.clone()));
+        Some(view! { <PosterDownload svg file /> })
+    });
+
+    let plain = Run::of_route(link_base::get(), &route, page.shared_title(common::NAME));
+    let run = form.applied_to(Run { picture: hosted_picture(page), inline, poster: poster_file, ..plain });
     let code = form.code(&run, &route);
 
     // Only the component's script can make a link move an embed.
@@ -314,10 +342,24 @@ fn preview_and_code(
     let parts = view! {
         <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
         {lacks_script.then(|| view! { <p role="note">{t(texts::NEEDS_FOLDER)}</p> })}
+        {poster}
         {stop_links}
         <EmbedPreview story until run />
     };
     Some(parts.into_any())
+}
+
+/// The button that saves the picture which the code names.
+#[component]
+fn PosterDownload(svg: String, file: String) -> impl IntoView {
+    view! {
+        <p class="with">
+            <a class="button" href=file_url(&svg) download=file>
+                {t("Save the picture")}
+            </a>
+            {t("Put this file beside your page.")}
+        </p>
+    }
 }
 
 /// Returns the name of the open story, if the host of the links has its picture.

@@ -2,41 +2,19 @@
 
 use std::sync::Arc;
 
-use raft_sim_classroom::lesson::heading_and_rest;
-use raft_sim_explain::export::stop_caption;
-use raft_sim_explain::storyboard::Walk;
-use raft_sim_picture::extent::Extent;
-use raft_sim_picture::stop::{StopPicture, Surface};
-use raft_sim_picture::{Arrangement, Seating};
+use raft_sim_classroom::lesson::{LessonScript, heading_and_rest};
+use raft_sim_explain::export::{InlineStory, stop_caption};
+use raft_sim_picture::Arrangement;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::state::embed_options::{DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS};
+use crate::state::embed_options::{DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE};
 
-/// The width of a column of text on a phone, where the rows need the most height.
-const PHONE_WIDTH: f64 = 358.0;
-
-/// A height in which no rows fit, so that a picture grows to the least that it needs.
-const TOO_LOW: f64 = 100.0;
-
-/// The further height that gives tight rows their terms and their legend.
-const SPARE_HEIGHT: i32 = 80;
-
-const MIN_ROWS_HEIGHT: i32 = 300;
-
-/// In a lower ring, the messages cover the words of the servers on a phone.
-const MIN_RING_HEIGHT: i32 = 360;
-
-/// The height that still leaves some paragraphs in view. A cluster of the usual size shrinks to stay within it.
-const USUAL_MAX_HEIGHT: i32 = 400;
-const USUAL_SERVERS: usize = 5;
-const HEIGHT_PER_FURTHER_SERVER: i32 = 36;
 const DIAGRAM_HEIGHT_PER_FURTHER_SERVER: i32 = 16;
 
-/// The most further height that an embed takes to keep the roles of its servers on a phone.
-const MAX_HEIGHT_FOR_ROLES: i32 = 120;
-const HEIGHT_STEP: usize = 20;
+/// The height by which the buttons of a lesson exceed the controls of a story.
+const LESSON_BUTTONS: i32 = 16;
 
 /// The author's choices for an inline embed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -78,39 +56,33 @@ impl LinkedStop {
 
 impl InlineEmbed {
     /// Simulates at most `max_events` of a story, and measures its stops.
-    pub fn of(
+    pub fn measure(
         story: &Arc<Scenario>,
         choice: InlineChoice,
         max_events: usize,
         translate: fn(Text) -> String,
-    ) -> InlineEmbed {
+    ) -> InlineStory {
         let arrangement = if choice.has_logs { Arrangement::Rows } else { Arrangement::Ring };
-        let mut walk = Walk::new(story).with_max_events(max_events as u64);
-        let mut stops = Vec::new();
-        let mut tight_height = 0;
-        let mut extent = Extent::default();
-        while let Some(step) = walk.next() {
-            let Some(index) = step.stop else { continue };
-            let number = index + 1;
-            let caption = stop_caption(&walk.stops()[index]);
-            let caption = if caption.is_empty() { text!("Stop {number}", number) } else { caption };
-            stops.push(LinkedStop { number, caption: translate(caption) });
-            tight_height = tight_height.max(height_on_phone(&walk, arrangement, translate));
-            walk.reserve_room(&mut extent);
-        }
-        extent.finish(walk.world());
+        InlineStory::of(story, Some(arrangement), max_events, translate)
+    }
 
-        let further_servers = walk.world().servers().len().saturating_sub(USUAL_SERVERS) as i32;
-        let max_height = USUAL_MAX_HEIGHT + further_servers * HEIGHT_PER_FURTHER_SERVER;
-        let min_height = if choice.has_logs { MIN_ROWS_HEIGHT } else { MIN_RING_HEIGHT };
+    /// Returns the embed of a measured story.
+    pub fn of(story: &InlineStory, choice: InlineChoice, translate: fn(Text) -> String) -> InlineEmbed {
+        let reached = &story.end().stops()[..story.end().stops_reached()];
+        let stops = linked_stops(reached.iter().map(stop_caption), translate);
         let bare_height = if choice.is_diagram {
-            DIAGRAM_ALONE_HEIGHT + further_servers * DIAGRAM_HEIGHT_PER_FURTHER_SERVER
+            DIAGRAM_ALONE_HEIGHT + story.further_servers() * DIAGRAM_HEIGHT_PER_FURTHER_SERVER
         } else {
-            let usual = (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height);
-            let picture = StopPicture { extent, ..walk.stop_picture(arrangement, translate) };
-            height_with_roles(&walk, &picture, usual).unwrap_or(usual)
+            story.height()
         };
         InlineEmbed { choice, bare_height, stops }
+    }
+
+    /// Returns the embed of a lesson to which the measured run belongs.
+    #[must_use]
+    pub fn with_stops_of(self, lesson: &LessonScript, translate: fn(Text) -> String) -> InlineEmbed {
+        let stops = linked_stops(lesson.stops().iter().map(|stop| stop.text.clone().into()), translate);
+        InlineEmbed { stops, bare_height: self.bare_height + LESSON_BUTTONS, ..self }
     }
 
     /// Returns the height of the whole embed.
@@ -119,21 +91,12 @@ impl InlineEmbed {
     }
 }
 
-/// Returns the least height from the `usual` one on at which the servers on a phone have their roles beside them. In
-/// low rows, an entry has its term beside its content, and so takes the width of these words.
-fn height_with_roles(walk: &Walk, picture: &StopPicture<'_>, usual: i32) -> Option<i32> {
-    let moment = walk.moment();
-    (usual..=usual + MAX_HEIGHT_FOR_ROLES).step_by(HEIGHT_STEP).find(|height| {
-        let mut view = picture.view(&moment, Surface::Embed, (PHONE_WIDTH, f64::from(height - INLINE_CONTROLS)));
-        view.is_phone = true;
-        Seating::of(&moment, &view).has_role_words()
-    })
-}
-
-fn height_on_phone(walk: &Walk, arrangement: Arrangement, translate: fn(Text) -> String) -> i32 {
-    let moment = walk.moment();
-    let stop = walk.stop_picture(arrangement, translate);
-    Seating::of(&moment, &stop.view(&moment, Surface::Embed, (PHONE_WIDTH, TOO_LOW))).height as i32
+fn linked_stops(captions: impl Iterator<Item = Text>, translate: fn(Text) -> String) -> Vec<LinkedStop> {
+    let linked = |(caption, number): (Text, usize)| {
+        let caption = if caption.is_empty() { text!("Stop {number}", number) } else { caption };
+        LinkedStop { number, caption: translate(caption) }
+    };
+    captions.zip(1..).map(linked).collect()
 }
 
 #[cfg(test)]
@@ -145,12 +108,8 @@ mod tests {
 
     fn embed(text: &str) -> InlineEmbed {
         let story = Arc::new(parse(text).expect("a scenario").scenario);
-        InlineEmbed::of(
-            &story,
-            InlineChoice { has_logs: true, has_captions: false, is_diagram: false },
-            100_000,
-            String::from,
-        )
+        let choice = InlineChoice { has_logs: true, has_captions: false, is_diagram: false };
+        InlineEmbed::of(&InlineEmbed::measure(&story, choice, 100_000, String::from), choice, String::from)
     }
 
     #[test]

@@ -35,6 +35,7 @@ impl KnownEmbed {
             ("logs", form.has_logs),
             ("captions", form.has_captions),
             ("block", form.is_block),
+            ("picture", form.has_poster),
             ("boxed", !form.is_inline),
         ];
         let themes = THEMES.map(|(word, theme)| (word, form.theme == theme));
@@ -58,6 +59,7 @@ impl KnownEmbed {
             has_logs: has("logs"),
             has_captions: has("captions"),
             is_block: has("block"),
+            has_poster: has("picture"),
             theme: THEMES.into_iter().find(|(word, _)| has(word)).map_or(Theme::Page, |(_, theme)| theme),
             diagram: DIAGRAMS.into_iter().find(|kind| has(kind.option())),
             ..form

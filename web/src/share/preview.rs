@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use raft_sim_engine::world::World;
-use raft_sim_explain::export::{Excerpt, Until};
+use raft_sim_explain::export::{Excerpt, INLINE_CONTROLS, Until};
 use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating};
@@ -11,7 +11,6 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::inline_embed::InlineEmbed;
-use crate::state::embed_options::INLINE_CONTROLS;
 use crate::state::playback::Reader;
 
 /// The height that an embed has for its picture. More rows make it grow.

@@ -39,7 +39,7 @@ pub fn EmbedPreview(
 ) -> impl IntoView {
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
-    let Run { has_logs, has_actions, diagram, theme, dashboard, inline, is_story, stop, .. } = run;
+    let Run { has_logs, has_actions, diagram, theme, dashboard, inline, is_story, stop, is_chart_figure, .. } = run;
 
     let mut preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
     match (&mut preview, inline) {
@@ -56,7 +56,7 @@ pub fn EmbedPreview(
         _ => None,
     };
 
-    let picture = preview.map(|preview| {
+    let picture = preview.filter(|_| !is_chart_figure).map(|preview| {
         if let Some(kind) = diagram {
             let cover = if kind == DiagramKind::SpaceTime { preview.cover_position() } else { None };
             let position = cover.unwrap_or(preview.position()).clone();

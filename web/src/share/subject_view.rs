@@ -33,6 +33,11 @@ pub fn stops(page: Page) -> Vec<StopText> {
     if tells_story { stops_in(&page.scenario()) } else { Vec::new() }
 }
 
+/// Returns the number of stops of the open story or lesson.
+pub fn stop_count(page: Page) -> usize {
+    page.lesson.get_untracked().map_or_else(|| stops(page).len(), |lesson| lesson.script.stops().len())
+}
+
 /// Returns true on the whiteboard and in the sandbox's story editor.
 pub fn is_in_editor(page: Page) -> bool {
     untrack(|| page.layout.get() == Layout::Whiteboard || page.shows_story_editor()) && !page.is_embed
@@ -69,7 +74,11 @@ pub fn present_moment(page: Page) -> LinkedMoment {
 /// Returns the route to a moment of the open run. A chapter opens at its beginning, or else at its present stop.
 pub fn route(page: Page, moment: LinkedMoment) -> Route {
     if let Some(lesson) = page.lesson.get_untracked() {
-        let mut route = if moment == LinkedMoment::Beginning { Route::from(lesson.source) } else { lesson.route() };
+        let mut route = match moment {
+            LinkedMoment::Beginning => Route::from(lesson.source),
+            LinkedMoment::Stop(number) => Route { stop: Some(number.to_string()), ..lesson.source.into() },
+            _ => lesson.route(),
+        };
         // Always name a stop. Without one, an embed opens the earlier course's lesson of this name, if there is one.
         route.stop.get_or_insert_with(|| "1".into());
         return route;
@@ -110,7 +119,7 @@ pub fn description(page: Page, is_story: bool) -> Text {
 pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let lesson = page.lesson.get_untracked();
-    let count = lesson.as_ref().map_or_else(|| stops(page).len(), |lesson| lesson.script.stops().len());
+    let count = stop_count(page);
     // The answer takes a replay of the story, which a memo makes only once it is asked.
     let is_lesson = lesson.is_some();
     let has_late_stop = Memo::new(move |_| !is_lesson && untrack(|| page.read(Playback::has_stop_beyond_viewer)));

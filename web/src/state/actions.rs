@@ -12,16 +12,41 @@ use raft_sim_engine::world::free_client::free_client;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::why::Step;
+use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{self as scenario, Action, Heal, Reconfiguration, Select, Who};
+use raft_sim_scenario::{self as scenario, Action, Heal, Reconfiguration, Select, Who, text};
 
 use super::activity::Layout;
 use super::app_state::Page;
 use super::keymap::Command;
 use super::membership;
+use super::open_run::Role;
 use super::playback::{Edit, Playback};
 
 impl Page {
+    /// Returns false for a kind of action that the run's line `allow` rules out, and subscribes to that. Its author can
+    /// do anything.
+    pub fn offers(&self, fault: Fault) -> bool {
+        self.version.track();
+        self.read(|playback| {
+            *playback.role() == Role::Author || playback.scenario().allow.is_none_or(|budget| budget.left(fault) > 0)
+        })
+    }
+
+    /// Like [`Page::offers`], for an action.
+    pub fn offers_action(&self, action: &Action) -> bool {
+        Fault::of(action).is_none_or(|fault| self.offers(fault))
+    }
+
+    /// Like [`Page::offers`], for a command about a message.
+    pub fn offers_move(&self, command: Command) -> bool {
+        match command {
+            Command::Drop => self.offers(Fault::Drop),
+            Command::Duplicate => self.offers(Fault::Duplicate),
+            _ => true,
+        }
+    }
+
     /// Executes an action now. Returns false if it is impossible.
     pub fn act(&self, action: Action) -> bool {
         self.act_all(vec![action])
@@ -30,6 +55,14 @@ impl Page {
     /// Executes actions now, as one step. Returns false and changes nothing if one of them is impossible.
     pub fn act_all(&self, actions: Vec<Action>) -> bool {
         if self.embed_options.readonly {
+            return false;
+        }
+
+        if let Some(fault) = actions.iter().filter_map(Fault::of).find(|fault| !untrack(|| self.offers(*fault))) {
+            self.refuse(text!(
+                "the line “allow” of this run permits {limit}",
+                limit = Text::verbatim(fault.counted(0))
+            ));
             return false;
         }
 

@@ -17,7 +17,8 @@ pub mod dashboard;
 mod table;
 
 pub use height::{
-    DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS, STAGED_HEIGHT, TALL_STORY, rows_fit, story_height,
+    CHART_FIGURE_HEIGHT, DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, STAGED_HEIGHT, TALL_STORY, rows_fit,
+    story_height,
 };
 pub use query::{unknown_part, view_error};
 
@@ -90,6 +91,9 @@ pub const PARTS: [(&str, Part); 8] = [
     ("roles", Part::Roles),
 ];
 
+/// The name in `view` that means `charts=1`.
+pub const CHARTS: &str = "charts";
+
 /// The names of the controls in the query.
 pub const CONTROLS: [(&str, Control); 8] = [
     ("step", Control::Step),
@@ -145,6 +149,8 @@ pub struct EmbedOptions {
     pub has_story_title: bool,
     /// True if the embed has the charts of a load; `None` shows them only for a trial.
     pub charts: Option<bool>,
+    /// True if the charts are the only part of an inline embed.
+    pub is_chart_figure: bool,
     /// True if the option `settings` asks for controls.
     pub has_settings: bool,
 }
@@ -167,6 +173,7 @@ impl EmbedOptions {
         is_inline: false,
         has_story_title: true,
         charts: None,
+        is_chart_figure: false,
         has_settings: false,
     };
 
@@ -238,7 +245,7 @@ impl EmbedOptions {
 
     /// Returns true if the bar has any control.
     pub fn has_bar(self) -> bool {
-        self.links || self.has_controls()
+        !self.is_chart_figure && (self.links || self.has_controls())
     }
 
     /// Returns true if this command is available in the embed.
@@ -267,7 +274,7 @@ impl EmbedOptions {
     /// Returns the names of its parts for the stylesheet.
     pub fn view(self) -> String {
         let shown = PARTS.iter().filter(|(_, part)| self.shows(*part));
-        shown.map(|(name, _)| *name).collect::<Vec<_>>().join(" ")
+        shown.map(|(name, _)| *name).chain(self.is_chart_figure.then_some(CHARTS)).collect::<Vec<_>>().join(" ")
     }
 }
 

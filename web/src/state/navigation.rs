@@ -158,7 +158,19 @@ impl Page {
             self.apply(Edit::SupplyAll);
         }
         self.enter(self.activity.with_untracked(Activity::with_tools));
+        self.show_everything();
         self.refresh();
+    }
+
+    /// Gives an experiment the whole picture. The way back leads to the author's parts, so this is no edit.
+    pub(super) fn show_everything(&self) {
+        if self.scenario().labels.show.is_some() {
+            let was_edited = self.is_edited();
+            self.apply(Edit::ShowEverything);
+            if !was_edited {
+                self.mark_unedited();
+            }
+        }
     }
 
     /// Opens a section of the library. The run waits behind it as it is, also that of a lesson, a level or a story.

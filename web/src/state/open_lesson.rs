@@ -47,6 +47,12 @@ impl OpenLesson {
         }
     }
 
+    /// Returns true for a user's lesson that has only texts and buttons, and so needs no more room than a story.
+    pub fn is_plain(&self) -> bool {
+        self.number.is_none()
+            && self.script.stops().iter().all(|stop| stop.question.is_none() && stop.options.is_empty())
+    }
+
     /// Returns the stops that [`OpenLesson::stop_index`] counts.
     pub fn stops(&self) -> &[LessonStop] {
         self.detour.as_deref().map_or(self.script.stops(), |(_, detour)| detour.stops())

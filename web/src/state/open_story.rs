@@ -83,6 +83,7 @@ impl Page {
         let is_manual = self.world(|world| world.settings().network() == Network::Manual);
         let mode = if is_manual { Mode::Whiteboard { returns_to: Tools::Shown } } else { Mode::Auto(Tools::Shown) };
         self.leave_viewer(mode, OpenStep::Cut);
+        self.show_everything();
     }
 
     /// Leaves the viewer and keeps all steps, so that the user can seek in the whole run. Elsewhere, it does nothing.

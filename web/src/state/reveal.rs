@@ -3,6 +3,8 @@
 //! A card has up to three kinds of content. *State* is what a server, an entry or a client holds, and a *reason* says
 //! how that came about. A message always has its fields, and its *checks* say what its receiver does with it.
 
+use raft_sim_picture::moment::{RaftPart, ShownParts};
+
 use super::open_lesson::OpenLesson;
 use super::playback::Playback;
 use super::quiz::Halt;
@@ -57,6 +59,9 @@ impl Reveal {
         } else if playback.level().is_some() || playback.is_by_hand() {
             // The user is to find the next move, or lets a class predict it.
             (Reasons::Never, Checks::AfterDelivery)
+        } else if playback.reader().is_some() && !ShownParts::of(playback.labels()).has(RaftPart::Names) {
+            // A reason has the paper's words, which the author has left out.
+            (Reasons::Never, if awaits_answer(playback) { Checks::Hidden } else { Checks::Shown })
         } else if awaits_answer(playback) {
             (Reasons::AfterAnswer, Checks::Hidden)
         } else {

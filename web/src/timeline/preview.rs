@@ -106,6 +106,7 @@ pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> 
 
     let mut moment = Moment::of(run.world(), &[]);
     moment.read_scenario(run.scenario());
+    moment.obey_show(&run.scenario().labels);
     moment.clients = Vec::new();
     moment.messages = Vec::new();
 

@@ -37,7 +37,7 @@ pub fn epilogue(reader: &Reader) -> Option<Text> {
 
 /// Describes the first violation so far, in the words of the event list.
 pub fn violation(walk: &Walk) -> Option<Text> {
-    let first = walk.world().checker().violations().first()?;
+    let first = walk.world().checker().violations().first().filter(|_| walk.story().labels.shows_violations())?;
     Some(line(&Record { at: first.at, event: 0, what: What::Violates(Box::new(first.clone())) }).text)
 }
 

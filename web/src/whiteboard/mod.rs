@@ -38,6 +38,9 @@ mod moves_view;
 pub(crate) mod strip_view;
 #[cfg(target_arch = "wasm32")]
 mod setup_view;
+pub mod shown_parts;
+#[cfg(target_arch = "wasm32")]
+mod shown_parts_view;
 #[cfg(target_arch = "wasm32")]
 mod entry_view;
 #[cfg(target_arch = "wasm32")]

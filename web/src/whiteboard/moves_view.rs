@@ -15,7 +15,7 @@ use crate::state::app_state::{Selection, use_page};
 use crate::state::playback::Edit;
 use crate::text::language::{t, verbatim};
 
-const ALL_MESSAGES: Select = Select { link: None, kind: None, which: Which::All };
+pub(super) const ALL_MESSAGES: Select = Select { link: None, kind: None, which: Which::All };
 
 /// The most frequent moves of a server, and the button for its menu.
 #[component]
@@ -102,7 +102,7 @@ pub(super) fn WhiteboardMoves(children: Children) -> impl IntoView {
         <div class="board-moves" role="group" aria-label=t("Moves for the whole whiteboard")>
             {button(texts::DELIVER_ROUND, Action::Deliver(ALL_MESSAGES))}
             {button(texts::DELIVER_ALL, Action::Settle(Vec::new()))}
-            {button("Drop all", Action::Drop(ALL_MESSAGES))}
+            {page.offers_action(&Action::Drop(ALL_MESSAGES)).then(|| button("Drop all", Action::Drop(ALL_MESSAGES)))}
             <span class="space" />
             {children()}
             <When holds=move || wait.with(Option::is_some)>

@@ -10,6 +10,7 @@ use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_scenario::{Action, Select, Step, Who, text};
 
+use super::moves_view::ALL_MESSAGES;
 use super::stops::neighbour;
 use super::{draft, session, text as texts};
 use crate::components::board::mark_deciding;
@@ -100,7 +101,11 @@ fn MoveButton(
 ) -> impl IntoView {
     let page = use_page();
     view! {
-        <button class=class on:click=move |_| page.act_on_message(id, action)>
+        <button
+            class=class
+            hidden=move || !page.offers_action(&action(ALL_MESSAGES))
+            on:click=move |_| page.act_on_message(id, action)
+        >
             {t(words)}
         </button>
     }

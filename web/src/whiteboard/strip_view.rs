@@ -12,6 +12,7 @@ use super::caption_view::StopCaption;
 use super::draft;
 use super::notes_view::{StoryNotes, is_flagged};
 use super::revise_view::{HistoryButtons, ReviseRow, centre_current};
+use super::shown_parts_view::ShownParts;
 use super::stops::{self, ListedStop};
 use super::story::{self, steps_done};
 use super::text as texts;
@@ -19,6 +20,7 @@ use super::view::SavedWorkButton;
 use crate::components::title_field::TitleField;
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
+use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::share_form::Form;
@@ -29,6 +31,7 @@ use crate::text::language::{authored, t};
 pub fn StoryStrip(present: fn(Page)) -> impl IntoView {
     let page = use_page();
     stops::follow(page);
+    let shows_parts = RwSignal::new(false);
     // The proposed caption and the thumbnail would tell whether the start of a question is possible.
     let is_hidden = move || draft::hides_answer(page);
 
@@ -40,8 +43,11 @@ pub fn StoryStrip(present: fn(Page)) -> impl IntoView {
             <When holds=move || has_stops(page)>
                 <div class="stops-row">
                     <Stops is_sandbox=false />
-                    {(!page.is_embed).then(|| view! { <UsesOfStops present /> })}
+                    {(!page.is_embed).then(|| view! { <UsesOfStops present shows_parts /> })}
                 </div>
+                <When holds=move || shows_parts.get()>
+                    <ShownParts />
+                </When>
             </When>
         </section>
     }
@@ -62,6 +68,7 @@ pub fn StoryCaption() -> impl IntoView {
 #[component]
 pub fn StoryTab(present: fn(Page)) -> impl IntoView {
     let page = use_page();
+    let shows_parts = RwSignal::new(false);
     view! {
         <div class="story-tab">
             <StoryNotes />
@@ -75,7 +82,10 @@ pub fn StoryTab(present: fn(Page)) -> impl IntoView {
             <When holds=move || !stops::listed(page).is_empty()>
                 <TitleField name="Story title" />
             </When>
-            <UsesOfStops present />
+            <When holds=move || shows_parts.get()>
+                <ShownParts />
+            </When>
+            <UsesOfStops present shows_parts />
         </div>
     }
 }
@@ -266,7 +276,7 @@ fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
 
 /// The buttons that turn the stops into a link, an embed, slides, a figure or a presentation.
 #[component]
-fn UsesOfStops(present: fn(Page)) -> impl IntoView {
+fn UsesOfStops(present: fn(Page), shows_parts: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let count = Memo::new(move |_| readers_stops(page).len());
 
@@ -293,6 +303,7 @@ fn UsesOfStops(present: fn(Page)) -> impl IntoView {
                 <button hidden=!page.can_open_in_viewer() on:click=move |_| present(page)>
                     {t("Present")}
                 </button>
+                <Expander name="Parts" open=shows_parts />
             </div>
         </When>
     }

@@ -15,7 +15,7 @@ impl LessonRun {
     pub fn captions(&self, records: &[Record]) -> Vec<Text> {
         // Heartbeats get a caption only in lessons that do not yet show the counts of votes and copies.
         let is_news =
-            |record: &&Record| !(matches!(record.what, What::Heartbeats(_)) && self.parts.has(RaftPart::Counts));
+            |record: &&Record| !(matches!(record.what, What::Heartbeats(_)) && self.parts().has(RaftPart::Counts));
 
         let mut captions: Vec<Text> = Vec::new();
         for caption in records.iter().filter(is_news).filter_map(|record| self.caption(record)) {
@@ -27,9 +27,9 @@ impl LessonRun {
 
     fn caption(&self, record: &Record) -> Option<Text> {
         let protocol = self.scenario().protocol;
-        match self.parts.has(RaftPart::Names) && is_beyond_basics(&record.what) {
+        match self.parts().has(RaftPart::Names) && is_beyond_basics(&record.what) {
             true => Some(headline(record, protocol)),
-            false => brief(record, self.parts, protocol),
+            false => brief(record, self.parts(), protocol),
         }
     }
 }

@@ -6,7 +6,7 @@ use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Outcome, Request};
 use raft_sim_picture::Moment;
-use raft_sim_picture::moment::RaftPart;
+use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_scenario::Action;
 
 use super::LessonRun;
@@ -31,20 +31,15 @@ impl LessonRun {
 
         self.run_timers_down(&mut moment, world.now());
         for (shown, server) in moment.servers.iter_mut().zip(world.servers()) {
-            // Show only what the disk really has, because a server with a bug can believe that it has written more.
-            shown.durable = shown.durable.min(server.disk().log.last_index());
             shown.is_destroyed = !server.is_up() && is_wiped_since_restart(server.id, records);
         }
 
-        // Votes are shown in the lessons that know terms, but not yet the terms of entries.
-        if self.parts.has(RaftPart::Terms) && !self.parts.has(RaftPart::EntryTerms) {
-            moment.show_votes(world);
+        moment.show_mechanisms(world, records, MechanismSet::named(&self.scenario.labels));
+        if let Some(stop) = self.subject(world) {
+            moment.show_cause(world, &stop.cause);
+            moment.pointed = stop.pointed;
         }
-        moment.show_mechanisms(world, records, self.mechanisms);
-        if let Some(cause) = self.cause(world) {
-            moment.show_cause(world, cause);
-        }
-        moment.show_only(self.parts);
+        moment.show_only(self.parts());
         moment
     }
 

@@ -6,6 +6,8 @@ use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::Moment;
 
+use raft_sim_picture::moment::RaftPart;
+
 use super::*;
 
 const TWO_RUNS: &str = "raft 1

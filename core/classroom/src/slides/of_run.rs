@@ -99,7 +99,7 @@ impl RunSlides<'_> {
             };
 
             for record in &step.records {
-                if was_safe && matches!(record.what, What::Violates(_)) {
+                if was_safe && self.walk.story().labels.shows_violations() && matches!(record.what, What::Violates(_)) {
                     self.violation.get_or_insert_with(|| line(record).text);
                     // A drawn story gets no extra slide, because its next stop shows the violation.
                     needs_slide |= !self.walk.story().is_drawn();
@@ -262,7 +262,7 @@ impl RunSlides<'_> {
         }
 
         // A violation would give the answer to a question away.
-        if !is_asked {
+        if !is_asked && self.walk.story().labels.shows_violations() {
             if let Some(facts) = self.violation.take() {
                 // This sentence names the property, so the warning need not.
                 let facts = self.deck.localise(facts);

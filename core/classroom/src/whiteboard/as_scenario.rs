@@ -155,7 +155,8 @@ impl Setup {
         self.rows.iter().try_for_each(|row| self.check(row))?;
 
         let servers = self.rows.iter().map(|row| row.id).collect();
-        let mut scenario = Scenario { servers, labels: self.labels.clone(), ..story.clone() };
+        let labels = self.labels.showing(story.labels.show.clone());
+        let mut scenario = Scenario { servers, labels, ..story.clone() };
         if Scoped::new(&story.settings).no_op() != self.has_no_op {
             scenario.settings.retain(|set| !matches!(set.change, Change::NoOp(_)));
             if !self.has_no_op {

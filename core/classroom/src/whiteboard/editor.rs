@@ -333,6 +333,11 @@ impl Editor {
         });
     }
 
+    /// Sets the words of the story's line `show`, or removes this line.
+    pub fn show_only(&mut self, words: Option<Vec<&'static str>>) {
+        self.edit(self.cursor, |drawing| Arc::make_mut(&mut drawing.story).labels.show = words);
+    }
+
     /// Notes that the typed caption in a step also fits its changed picture.
     pub fn confirm_caption(&mut self, step: usize) {
         let stop = self.strip.stops.iter().find(|stop| stop.step == step && self.drawing.is_flagged(stop));
@@ -362,6 +367,7 @@ impl Editor {
     fn begin_with(&mut self, mut setup: Setup, scenario: Scenario) {
         // A pasted table or a template replaces the names, but not the look.
         setup.labels.says_drawn = self.story().labels.says_drawn;
+        setup.labels.show.clone_from(&self.story().labels.show);
 
         // Of a refused start, the story takes at least the logs if it can.
         let (mut scenario, refusal) = match setup.applied_to(&scenario) {

@@ -150,6 +150,8 @@ pub enum Overlay {
     CompareBranch,
     /// The comparison of the user's program with the built-in Raft.
     CompareProgram,
+    /// The comparison of the open run with and without its bugs and edited rules.
+    CompareRules,
     /// The three replication modes side by side.
     CompareModes(Workload),
     /// `#solved=…`: the map with a player's solutions.
@@ -202,6 +204,7 @@ const OVERLAYS: &[(&str, Overlay)] = &[
     ("compare-settings", Overlay::CompareSettings),
     ("compare-branch", Overlay::CompareBranch),
     ("compare-program", Overlay::CompareProgram),
+    ("compare-rules", Overlay::CompareRules),
     ("modes", Overlay::CompareModes(Workload::SingleWrites)),
     ("modes-batches", Overlay::CompareModes(Workload::Batches)),
     ("modes-large-entries", Overlay::CompareModes(Workload::LargeEntries)),

@@ -38,7 +38,7 @@ pub fn figure_route(stops: &[&Stop]) -> Option<Route> {
 }
 
 fn panel<'b>(stop: &'b Stop, labels: &Labels, translate: fn(Text) -> String) -> Panel<'b> {
-    let violation = stop.at.world().checker().violations().first();
+    let violation = stop.at.world().checker().violations().first().filter(|_| labels.shows_violations());
     let warning =
         violation.map(|violation| text!("{property} is violated.", property = narration::title(violation.property())));
 

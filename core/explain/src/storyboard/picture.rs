@@ -44,11 +44,7 @@ impl Walk {
     /// Adds the room that the picture of this position needs to that of its story.
     pub fn reserve_room(&self, extent: &mut Extent) {
         extent.include(self.story(), self.world());
-
-        let named = self.named_entries();
-        if !named.is_empty() {
-            extent.include_named(&self.moment(), &named);
-        }
+        extent.include_stop(&self.moment(), &self.named_entries());
     }
 
     /// Returns the entries that the texts of the present stop name. They come from the author's words, so that a story

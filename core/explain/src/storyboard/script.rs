@@ -83,8 +83,10 @@ impl StopText {
 ///
 /// Texts with no action and no time between them form one stop, unless a line `new-stop` separates them.
 pub fn stops_in(story: &Scenario) -> Vec<StopText> {
-    let mut reader =
-        StopReader { story, is_drawn: story.is_drawn(), closed: Vec::new(), open: None, latest_time: Time::ZERO };
+    // On the whiteboard, the author has kept each caption as a stop of its own. A text with `show` has the stops that it
+    // has in a course.
+    let has_stop_per_step = story.is_drawn() || story.labels.show.is_some();
+    let mut reader = StopReader { story, has_stop_per_step, closed: Vec::new(), open: None, latest_time: Time::ZERO };
     for (step_index, step) in story.steps.iter().enumerate() {
         reader.begin_step(step);
         for (action_index, action) in step.actions.iter().enumerate() {
@@ -124,7 +126,8 @@ fn continues_stop(story: &Scenario, step: usize) -> bool {
 
 struct StopReader<'a> {
     story: &'a Scenario,
-    is_drawn: bool,
+    /// True if the texts of two steps never form one stop.
+    has_stop_per_step: bool,
     closed: Vec<StopText>,
     /// The stop that further remarks can still join.
     open: Option<StopText>,
@@ -144,8 +147,7 @@ impl StopReader<'_> {
             self.latest_time = self.latest_time.max(time);
         }
 
-        // On the whiteboard, the author has kept each caption as a stop of its own.
-        if may_wait || self.is_drawn {
+        if may_wait || self.has_stop_per_step {
             self.close_stop();
         }
 

@@ -31,7 +31,7 @@ use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::cause::{Candidates, Cause, PastMessages};
 use raft_sim_picture::mechanisms::{MechanismSet, lasting_key};
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed, ShownParts};
+use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed, RaftPart, ShownParts};
 use raft_sim_scenario::{Action, Predicate, Scenario, Trigger};
 
 use super::aftermath;
@@ -88,8 +88,6 @@ pub struct Walk {
     before_instant: Option<Arc<Run>>,
 
     past_messages: PastMessages,
-    /// The parts of Raft whose messages can be a cause.
-    parts: ShownParts,
     /// The messages that the present stop is about.
     cause: Option<Cause>,
     unmet_choices: Vec<Failure>,
@@ -188,7 +186,6 @@ impl Walk {
             instant: None,
             before_instant: None,
             past_messages: PastMessages::default(),
-            parts: ShownParts::default(),
             cause: None,
             unmet_choices: Vec::new(),
         };
@@ -200,12 +197,6 @@ impl Walk {
     #[must_use]
     pub fn with_max_events(self, max_events: u64) -> Walk {
         Walk { max_events, ..self }
-    }
-
-    /// Returns a walk whose stops choose only among the messages of these parts.
-    #[must_use]
-    pub fn with_parts(self, parts: ShownParts) -> Walk {
-        Walk { parts, ..self }
     }
 
     /// Returns a walk that goes on after the story's end, up to its limit of events.
@@ -337,6 +328,11 @@ impl Walk {
         &self.unmet_choices
     }
 
+    /// Returns the target of the present stop's pointer.
+    pub fn pointed(&self) -> Option<Pointed> {
+        self.pointed
+    }
+
     /// Returns the messages that the present stop is about.
     pub fn cause(&self) -> Option<&Cause> {
         self.cause.as_ref()
@@ -344,18 +340,25 @@ impl Walk {
 
     /// Returns the content of a still picture, in the story's look. A stop shows its cause.
     pub fn moment(&self) -> Moment<'_> {
-        let mut moment = self.moment_in_motion();
+        let mut moment = self.moment_with_all_parts();
         if let Some(cause) = &self.cause {
             moment.show_cause(self.world(), cause);
         }
         if let Some(followed) = &self.followed {
             followed.show_in(&mut moment, self.world());
         }
+        moment.obey_show(&self.story.labels);
         moment
     }
 
     /// Returns the content of a moving picture, which has the messages in flight.
     pub fn moment_in_motion(&self) -> Moment<'_> {
+        let mut moment = self.moment_with_all_parts();
+        moment.obey_show(&self.story.labels);
+        moment
+    }
+
+    fn moment_with_all_parts(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), &self.recent);
         moment.read_scenario(&self.story);
         let caption = self.present_stop().map(StopText::caption).unwrap_or_default();
@@ -365,10 +368,11 @@ impl Walk {
     }
 
     /// Returns the one card to show: that of the followed message, else of the one pointed at, else of the one just
-    /// delivered by hand.
+    /// delivered by hand. Nobody has asked for the last one, so it needs the paper's names.
     pub fn card(&self) -> Option<&MessageFacts> {
+        let has_names = ShownParts::of(&self.story.labels).has(RaftPart::Names);
         let followed_card = self.followed.as_ref().map(|followed| &followed.card);
-        followed_card.or(self.pointed_card()).or(self.delivered_card.as_ref())
+        followed_card.or(self.pointed_card()).or(self.delivered_card.as_ref().filter(|_| has_names))
     }
 
     /// Returns the number of the message that the stop follows.
@@ -489,7 +493,7 @@ impl Walk {
 
         // A drawn story keeps the waiting messages that its author saw on the whiteboard.
         if !self.story.is_drawn() || !stop.message_choices.is_empty() {
-            let candidates = Candidates::new(&self.past_messages, world, self.parts);
+            let candidates = Candidates::new(&self.past_messages, world, ShownParts::of(&self.story.labels));
             let mut cause = stop.cause(&candidates, self.followed.is_some(), world.now(), &mut self.unmet_choices);
             for id in self.pointed.and_then(Pointed::message).into_iter().chain(self.followed_message()) {
                 cause.add_flight(id);

@@ -24,9 +24,9 @@ use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape, hue};
 use crate::mentions::{Mention, stressed};
-use crate::moment::{MessageState, Moment, Pointed, ServerState, TermRun, sides};
+use crate::moment::{MessageState, Moment, Pointed, RaftPart, ServerState, ShownParts, TermRun, sides};
 use crate::parts::glyphs::PAUSE;
-use crate::parts::{add_term_heading, conflict_frame, plate, ring, struck_out};
+use crate::parts::{add_term_heading, conflict_frame, plate, ring, state_on_disk, struck_out};
 use crate::{View, text};
 
 /// The size of a server's circle and of an entry, and the distance between two rows.
@@ -153,8 +153,12 @@ pub(super) enum Sign {
 }
 
 impl Sign {
-    pub(super) fn meaning(self) -> Text {
+    pub(super) fn meaning(self, parts: ShownParts) -> Text {
+        let says_saved = !parts.has(RaftPart::Commits);
         match self {
+            Sign::Indexes if !parts.has(RaftPart::Terms) => text!("The columns have their indexes above them."),
+            Sign::Committed if says_saved => text!("Filled box: the server counts it as saved."),
+            Sign::Stored if says_saved => text!("Dashed box: stored, but the server does not count it as saved."),
             Sign::Indexes => text!("The columns have their indexes above them, and each server its term beside it."),
             Sign::Entry => text!("A box shows an entry's term."),
             Sign::TermAbove => text!("If the entries of a column have one term, it stands above the index."),
@@ -179,6 +183,7 @@ impl Sign {
 /// The measures that all panels share.
 pub(super) struct Grid<'v> {
     view: &'v View<'v>,
+    parts: ShownParts,
     /// The width for names left of the circles; 0 if all names fit into them.
     names_width: f64,
     /// The width for the terms of the servers.
@@ -215,7 +220,7 @@ impl TextWidths {
         let mut number = CELL - PADDING;
         let mut content: f64 = 0.0;
         // As in the paper, terms are enough until the story is about a value or a configuration.
-        let mut has_content = false;
+        let mut has_content = !ShownParts::of(view.labels).has(RaftPart::EntryTerms);
         for panel in panels {
             has_content |= panel.mentions.iter().any(|mention| matches!(mention, Mention::Value(_)));
             number = number.max(SMALL.width(&panel.moment.last_index().to_string()));
@@ -246,13 +251,15 @@ impl<'v> Grid<'v> {
         let max_columns = (MAX_LOG_WIDTH / column_width) as u64;
         let columns = panels.iter().map(|panel| panel.indexes(view, max_columns).count());
 
+        let parts = ShownParts::of(view.labels);
         Grid {
             view,
+            parts,
             names_width: if names_fit_circles { 0.0 } else { widest.name + PADDING },
-            terms_width: widest.server_term + PADDING,
+            terms_width: PADDING + if parts.has(RaftPart::Terms) { widest.server_term } else { PADDING },
             column_width,
             row_height: if has_content { ROW_HEIGHT + TWO_LINE_OFFSET } else { ROW_HEIGHT },
-            columns: columns.max().unwrap_or(0) as u64,
+            columns: if parts.has(RaftPart::Logs) { columns.max().unwrap_or(0) as u64 } else { 0 },
             strips: strips(panels),
             has_content,
         }
@@ -273,7 +280,7 @@ impl<'v> Grid<'v> {
 
     /// Returns the terms above the columns, each in the longest wording that fits. A term without room is left out.
     fn term_headings(&self, panel: &Panel<'_>, indexes: Range<u64>) -> Vec<(TermRun, String)> {
-        if !self.has_content {
+        if !self.has_content || !self.parts.has(RaftPart::EntryTerms) {
             return Vec::new();
         }
 
@@ -319,7 +326,9 @@ impl<'v> Grid<'v> {
                 let y = top + self.row_height / 2.0;
                 painter.draw_circle(server, y);
                 painter.draw_name_and_term(server, y);
-                painter.draw_log(server, y);
+                if self.parts.has(RaftPart::Logs) {
+                    painter.draw_log(server, y);
+                }
                 painter.draw_removed(server, y);
                 painter.draw_conflict(server.id, y);
 
@@ -383,7 +392,9 @@ impl Painter<'_> {
         let grid = self.grid;
         let top = grid.head_height() - HEADING_HEIGHT;
         let y = top + HEADING_HEIGHT / 2.0;
-        self.label("", point(self.middle_of_terms(), y), grid.view.say(text!("term")), SMALL, Colour::Soft);
+        if grid.parts.has(RaftPart::Terms) {
+            self.label("", point(self.middle_of_terms(), y), grid.view.say(text!("term")), SMALL, Colour::Soft);
+        }
 
         for index in self.indexes.clone() {
             let x = self.middle_of(index);
@@ -450,8 +461,10 @@ impl Painter<'_> {
             self.label("name", self.circle_centre(y), name, NAME, ink);
         }
 
-        let colour = Colour::of_term(server.term);
-        self.label("term", point(self.middle_of_terms(), y), server.term.0.to_string(), SMALL, colour);
+        if self.grid.parts.has(RaftPart::Terms) {
+            let colour = Colour::of_term(server.term);
+            self.label("term", point(self.middle_of_terms(), y), server.term.0.to_string(), SMALL, colour);
+        }
     }
 
     /// Frames a server's part in a violation: the entry if it has a column, and otherwise the circle and the term.
@@ -482,8 +495,12 @@ impl Painter<'_> {
                 font = NAME;
             }
 
-            let term = Label::new("removed", area.centre(), entry.term.0.to_string(), font, Colour::Fault);
-            self.marks.extend(struck_out(area, term));
+            let mut words = entry.term.0.to_string();
+            if !self.grid.parts.has(RaftPart::EntryTerms) {
+                font = SMALL;
+                words = font.fit_pair(self.grid.view.say(self.panel.moment.caption_of(&entry)), area.width() - PADDING);
+            }
+            self.marks.extend(struck_out(area, Label::new("removed", area.centre(), words, font, Colour::Fault)));
             self.signs.insert(Sign::Removed);
         }
     }
@@ -516,17 +533,16 @@ impl Painter<'_> {
     }
 
     fn draw_entry(&mut self, server: &ServerState<'_>, index: u64, entry: &Entry, y: f64) {
-        // Unlike `state_at` in the page's picture, this treats a hole of Multi-Paxos like any other entry.
-        let (state, sign) = if index <= server.commit.0 {
-            (EntryState::Committed, Sign::Committed)
-        } else if index > server.durable.0 {
-            (EntryState::Unsaved, Sign::Unsaved)
-        } else {
-            (EntryState::Stored, Sign::Stored)
+        let state = state_on_disk(server, index);
+        let sign = match state {
+            EntryState::Committed => Sign::Committed,
+            EntryState::Stored => Sign::Stored,
+            _ => Sign::Unsaved,
         };
+        let term = self.grid.parts.term_of_entry(entry.term);
         let area = self.cell(index, y);
         let is_highlighted = self.panel.is_highlighted(index, entry, self.indexes.clone());
-        self.shape(plate(area, hue(entry.term), state, is_highlighted), Some(sign));
+        self.shape(plate(area, hue(term), state, is_highlighted), Some(sign));
 
         let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
         if pointed == Some(Position { term: entry.term, index: Index(index) }) {
@@ -534,7 +550,7 @@ impl Painter<'_> {
         }
 
         let has_dark_fill = is_highlighted && state == EntryState::Committed;
-        let ink = if has_dark_fill { Colour::On } else { Colour::of_term(entry.term) };
+        let ink = if has_dark_fill { Colour::On } else { Colour::of_term(term) };
         self.draw_entry_texts(index, entry, y, Font { is_bold: is_highlighted, ..TERM }, ink);
     }
 
@@ -542,7 +558,7 @@ impl Painter<'_> {
     fn draw_entry_texts(&mut self, index: u64, entry: &Entry, y: f64, term_font: Font, ink: Colour) {
         let content = if self.grid.has_content { self.panel.moment.caption_of(entry) } else { Text::default() };
         let has_term_heading = self.term_headings.iter().any(|(run, _)| run.contains(index));
-        let shows_term = content.is_empty() || !has_term_heading;
+        let shows_term = self.grid.parts.has(RaftPart::EntryTerms) && (content.is_empty() || !has_term_heading);
 
         let centre = point(self.middle_of(index), y);
         let offset = if shows_term && !content.is_empty() { TWO_LINE_OFFSET } else { 0.0 };

@@ -20,6 +20,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::text::Text;
 
+use crate::moment::{RaftPart, ShownParts};
 use crate::wording::Length;
 use remark::{Remark, Topic};
 pub use set::{Mechanism, MechanismSet};
@@ -115,6 +116,22 @@ impl Mechanisms {
                 Topic::Harm | Topic::Request | Topic::Redirect | Topic::Snapshot | Topic::MatchIndex
             )
         });
+    }
+
+    /// Leaves out the words that only hidden parts would explain.
+    pub fn keep_words_of(&mut self, parts: ShownParts) {
+        for remark in &mut self.remarks {
+            remark.head.keep_words_of(parts);
+            remark.detail.keep_words_of(parts);
+        }
+        self.remarks.retain(|remark| !remark.head.long.is_empty());
+
+        if !parts.has(RaftPart::Terms) {
+            self.disks.iter_mut().for_each(storage::Disk::hide_state);
+        }
+        if !parts.has(RaftPart::EntryTerms) {
+            self.snapshots.iter_mut().for_each(|snapshot| snapshot.shown_term = None);
+        }
     }
 
     /// Returns the few facts that a printed panel, which has only logs, lists under its caption.

@@ -5,6 +5,7 @@ use raft_sim_engine::world::World;
 use raft_sim_scenario::bugs::{self, HostMistake};
 pub use raft_sim_scenario::document::Mechanism;
 use raft_sim_scenario::document::PICTURE_MECHANISMS;
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::{Action, Change, Network, Protocol, Reads, Replication, Scenario, Scope, Set};
 
 use super::keywords::mechanisms_named_in;
@@ -23,19 +24,23 @@ pub struct MechanismSet {
 }
 
 impl MechanismSet {
-    /// Returns the mechanisms among the words of a lesson's `show`.
-    pub fn named(words: &[&str]) -> MechanismSet {
+    /// Returns the mechanisms that the lines `show` of a run name.
+    pub fn named(labels: &Labels) -> MechanismSet {
         let mut set = MechanismSet::default();
         for (word, mechanism) in PICTURE_MECHANISMS {
-            if words.contains(&word) {
+            if labels.shows(word) {
                 set.add_subject(mechanism);
             }
         }
         set
     }
 
-    /// Returns the mechanisms that a scenario uses. Its world, at any time, has the settings of its preset.
+    /// Returns the mechanisms that a scenario names with `show`, or else those that it uses. Its world, at any time, has
+    /// the settings of its preset.
     pub fn used_by(scenario: &Scenario, is_drawn: bool, world: &World) -> MechanismSet {
+        if scenario.labels.show.is_some() {
+            return MechanismSet::named(&scenario.labels);
+        }
         let mut set = MechanismSet { is_drawn, ..MechanismSet::default() };
 
         // A drawn story gets only the fixed mechanisms below, so that adding a move does not change its earlier stops.

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{HardState, Index, Position, Progress, ServerId, State, Write};
+use raft_core::{HardState, Index, Position, Progress, ServerId, State, Term, Write};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::Store;
 use raft_sim_engine::world::node_host::Server;
@@ -24,7 +24,8 @@ const MAX_LISTED_VALUES: usize = 3;
 #[derive(Clone, Debug)]
 pub struct Disk {
     pub server: ServerId,
-    state: HardState,
+    /// `None` in a picture without terms.
+    state: Option<HardState>,
     /// True if the term or the vote in memory is another one.
     pub is_behind: bool,
     /// The last index up to which the disk has the log that is in memory.
@@ -32,14 +33,22 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// Returns its term and its vote.
-    pub fn lines(&self) -> [Text; 2] {
-        [crate::basic_text::term(self.state.term), crate::basic_text::vote(self.state.voted_for)]
+    /// Returns its term and its vote, if the picture has them.
+    pub fn lines(&self) -> Option<[Text; 2]> {
+        self.state.map(|state| [crate::basic_text::term(state.term), crate::basic_text::vote(state.voted_for)])
+    }
+
+    pub fn hide_state(&mut self) {
+        self.state = None;
     }
 
     pub fn in_words(&self) -> Text {
-        let [term, vote] = self.lines();
-        about(self.server, text!("on disk: {term}, {vote}, entries up to {last}", term, vote, last = self.last))
+        let last = self.last;
+        let content = match self.lines() {
+            Some([term, vote]) => text!("on disk: {term}, {vote}, entries up to {last}", term, vote, last),
+            None => text!("on disk: entries up to {last}", last),
+        };
+        about(self.server, content)
     }
 }
 
@@ -50,7 +59,7 @@ pub fn disks(world: &World, remarks: &mut Vec<Remark>) -> Vec<Disk> {
         let disk = server.disk();
         let last = last_stored(server);
         let is_behind = (disk.state.term, disk.state.voted_for) != (server.term(), server.voted_for());
-        disks.push(Disk { server: server.id, state: disk.state, is_behind, last });
+        disks.push(Disk { server: server.id, state: Some(disk.state), is_behind, last });
         remarks.extend(current_write(world, server));
     }
     disks
@@ -92,6 +101,8 @@ fn current_write(world: &World, server: &Server) -> Option<Remark> {
 pub struct SnapshotContent {
     pub server: ServerId,
     pub last: Position,
+    /// The term of its last entry, unless the picture hides the terms of entries.
+    pub shown_term: Option<Term>,
     /// Its values; empty if they are unknown.
     pub values: Text,
     /// Its sessions; empty unless the run is about them.
@@ -100,8 +111,8 @@ pub struct SnapshotContent {
 
 impl SnapshotContent {
     pub fn in_words(&self) -> Text {
-        let end =
-            joined(text!("snapshot 1–{last}", last = self.last.index), text!("term {term}", term = self.last.term));
+        let term = self.shown_term.map(crate::basic_text::term).unwrap_or_default();
+        let end = joined(text!("snapshot 1–{last}", last = self.last.index), term);
         about(self.server, joined(end, joined(self.values.clone(), self.sessions.clone())))
     }
 }
@@ -147,7 +158,13 @@ fn transfer(world: &World, leader: ServerId, follower: &Progress) -> Option<Rema
 fn content(world: &World, set: MechanismSet, server: &Server) -> SnapshotContent {
     let stored = &server.disk().snapshot;
     let last = server.view().map_or(stored.last, |view| view.snapshot);
-    let mut content = SnapshotContent { server: server.id, last, values: Text::default(), sessions: Text::default() };
+    let mut content = SnapshotContent {
+        server: server.id,
+        last,
+        shown_term: Some(last.term),
+        values: Text::default(),
+        sessions: Text::default(),
+    };
 
     let is_readable = stored.last == last && stored.image.len() <= MAX_IMAGE && world.settings().all().load == 0;
     if is_readable && let Ok(store) = Store::from_image(&stored.image) {

@@ -103,6 +103,8 @@ pub struct Moment<'a> {
     pub given_term: Term,
     /// The parts of Raft that the picture shows: see [`Moment::show_only`].
     pub parts: ShownParts,
+    /// True if an author has chosen the parts, even if these are all.
+    pub has_chosen_parts: bool,
     pub(crate) mechanisms: Mechanisms,
     /// The configuration before the first entry, if it is known.
     pub(crate) members_at_start: Option<&'a Membership>,

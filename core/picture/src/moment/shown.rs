@@ -1,7 +1,11 @@
-//! The parts of Raft that a picture shows. A lesson leaves out those that its reader does not know yet.
+//! The parts of Raft that a picture shows. An author leaves out those that its reader does not know yet.
+
+use alloc::string::String;
 
 use raft_core::{RoleName, Term};
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::text::Text;
 
 use super::{MessageState, Moment, request_of};
 
@@ -33,7 +37,7 @@ pub enum RaftPart {
 }
 
 impl RaftPart {
-    /// All parts, each with its word in a lesson.
+    /// All parts, each with its word after `show`.
     pub const ALL: [(RaftPart, &str); 11] = [
         (RaftPart::Disks, "disks"),
         (RaftPart::Copies, "copies"),
@@ -59,6 +63,14 @@ impl ShownParts {
     /// The empty set.
     pub const NONE: ShownParts = ShownParts { hidden: (1 << RaftPart::ALL.len()) - 1 };
 
+    /// Returns the parts that the lines `show` of a run name. If they name only mechanisms, these add to all parts.
+    pub fn of(labels: &Labels) -> ShownParts {
+        let Some(words) = &labels.show else { return ShownParts::default() };
+        let named = RaftPart::ALL.into_iter().filter(|(_, word)| words.contains(word));
+        let parts = named.fold(ShownParts::NONE, |parts, (part, _)| parts.with(part));
+        if parts == ShownParts::NONE && !words.is_empty() { ShownParts::default() } else { parts }
+    }
+
     /// Returns the set with one more part.
     #[must_use]
     pub fn with(self, part: RaftPart) -> ShownParts {
@@ -78,6 +90,29 @@ impl ShownParts {
             (false, true) => Term(0),
             (false, false) => ONE_COLOUR,
         }
+    }
+
+    /// Returns true if a text of the product has no word that only a hidden part explains.
+    pub fn explains(self, text: &Text) -> bool {
+        const NEEDS: [(&str, RaftPart); 4] = [
+            ("term", RaftPart::Terms),
+            ("vote", RaftPart::Terms),
+            ("commit", RaftPart::Commits),
+            ("committed", RaftPart::Commits),
+        ];
+        if self == ShownParts::default() {
+            return true;
+        }
+
+        // An author's key can be called "term".
+        let own_words = text.with_verbatim(&|_| Some(String::new()));
+        let mut words = own_words.split(|letter: char| !letter.is_ascii_alphabetic());
+        words.all(|word| NEEDS.iter().all(|(special, part)| word != *special || self.has(*part)))
+    }
+
+    /// Returns true if servers send each other any visible message, apart from the rare one that rejects an entry.
+    pub(crate) fn has_messages_of_servers(self) -> bool {
+        [RaftPart::Copies, RaftPart::Counts, RaftPart::Timers].into_iter().any(|part| self.has(part))
     }
 
     pub(crate) fn has_message(self, message: &MessageState<'_>) -> bool {
@@ -101,11 +136,30 @@ impl ShownParts {
 const ONE_COLOUR: Term = Term(1);
 
 impl Moment<'_> {
+    /// Leaves out what the lines `show` of a run do not name. It is the last step, since the others add messages.
+    pub fn obey_show(&mut self, labels: &Labels) {
+        if labels.show.is_some() {
+            self.show_only(ShownParts::of(labels));
+        }
+    }
+
     /// Leaves out all parts but these.
     pub fn show_only(&mut self, parts: ShownParts) {
         self.parts = parts;
-        // A lesson explains single entries and messages, and introduces neither bars nor flows.
+        self.has_chosen_parts = true;
+        // No part introduces bars or flows.
         self.is_heavy_load = false;
+
+        if let Some(world) = self.world {
+            // A server with a bug can believe that it has written more than its disk has.
+            for (shown, server) in self.servers.iter_mut().zip(world.servers()) {
+                shown.durable = shown.durable.min(server.disk().log.last_index());
+            }
+            // Votes explain terms, and make way for the terms of entries.
+            if parts.has(RaftPart::Terms) && !parts.has(RaftPart::EntryTerms) {
+                self.show_votes(world);
+            }
+        }
 
         self.messages.retain(|message| parts.has_message(message));
         self.latest_request.take_if(|request| !parts.has_message(request));
@@ -126,6 +180,7 @@ impl Moment<'_> {
             }
         }
 
+        self.mechanisms.keep_words_of(parts);
         if !parts.has(RaftPart::Terms) {
             self.hide_terms();
         }

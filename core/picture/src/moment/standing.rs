@@ -1,6 +1,8 @@
 //! The facts of the cluster about an entry: its copies, and whether it is committed.
 
-use raft_core::{Entry, Index, Membership, Position, RuleSet, ServerId, Tally, Term};
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Index, Membership, Payload, Position, RuleSet, ServerId, Tally, Term};
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::rule::RuleTable;
 
@@ -133,6 +135,17 @@ impl Moment<'_> {
     pub(crate) fn is_lost(&self, index: Index) -> bool {
         let Some(entry) = self.history.and_then(|history| history.committed_entry(index)) else { return false };
         self.servers.iter().all(|server| server.log.is_some() && !self.has(server, index, entry))
+    }
+
+    /// Returns the writes of clients among the [lost](Moment::lost) entries.
+    pub(crate) fn lost_writes(&self) -> Vec<(Position, &Entry)> {
+        self.lost().filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)) && !self.is_drawn(entry)).collect()
+    }
+
+    /// Returns true if the loss reaches further back than [`Moment::lost`] looks.
+    pub(crate) fn may_have_lost_more(&self) -> bool {
+        let last_skipped = self.history.map_or(0, |history| history.committed().0).saturating_sub(SEARCHED_ENTRIES);
+        self.is_lost(Index(last_skipped))
     }
 
     /// Returns the latest committed entries that no server has any more, the first one first.

@@ -113,6 +113,8 @@ pub struct Grid {
     pub terms: Vec<TermHeading>,
     /// True if the logs consist mainly of entries that have only a term, as in Figure 7.
     pub has_bare_terms: bool,
+    /// True if low entries leave out their terms, because their contents need the width.
+    pub drops_terms: bool,
     /// The width from which a column shows content.
     readable_step: f64,
 }
@@ -180,6 +182,7 @@ impl Grid {
             height: if step < TINY { space.height.min(24.0) } else { space.height },
             terms: Vec::new(),
             has_bare_terms: space.has_bare_terms,
+            drops_terms: space.drops_terms,
             readable_step: space.readable_step,
         };
         grid.terms = terms::headings(sheet, &grid);
@@ -270,6 +273,7 @@ struct Space<'s> {
     readable_step: f64,
     /// True if it is better to show only terms than to fold.
     prefers_terms: bool,
+    drops_terms: bool,
     named: Named,
     /// The indexes that should have a column, the most important one first.
     wanted: Vec<u64>,
@@ -300,14 +304,23 @@ impl<'s> Space<'s> {
 
         let height = entry_height(sheet, room);
         let term_width = Font::regular(view.smallest()).width(&highest_term(moment).0.to_string());
-        let readable_step = readable_step(sheet, height, term_width);
-        let has_no_room = room < readable_step + narrowest_fold(room);
         let has_bare_terms = moment.has_bare_terms();
         let is_about_terms = view.is_whiteboard || view.is_board || has_bare_terms;
-        let prefers_terms = is_about_terms || room >= POSTER || has_no_room;
-
         let is_at_stop = !view.is_moving && view.first_column.is_none();
         let named = if is_at_stop { Named::of(moment, view.named) } else { Named::default() };
+
+        // A low entry has its term beside its content. In a story, it gives up the term before a value folds, unless
+        // only the terms tell conflicting logs apart.
+        let has_term_beside = height < TWO_LINES && moment.parts.has(RaftPart::EntryTerms);
+        let step_with = |has_term_beside| readable_step(sheet, has_term_beside, term_width);
+        let needs_terms = is_about_terms || (moment.fork().is_some() && !named.has_value);
+        let has_values = view.extent.clients > 0;
+        let columns = (end + 1).saturating_sub(start).min(SHORT_LOG) as f64;
+        let drops_terms = has_term_beside && has_values && !needs_terms && columns * step_with(true) > room - min_fold;
+
+        let readable_step = step_with(has_term_beside && !drops_terms);
+        let has_no_room = room < readable_step + narrowest_fold(room);
+        let prefers_terms = is_about_terms || room >= POSTER || has_no_room;
         let wanted = wanted_indexes(sheet, &named, start, end);
         Space {
             sheet,
@@ -319,6 +332,7 @@ impl<'s> Space<'s> {
             term_width,
             readable_step,
             prefers_terms,
+            drops_terms,
             named,
             wanted,
             has_bare_terms,
@@ -411,6 +425,7 @@ impl<'s> Space<'s> {
         for length in (1..=self.wanted.len()).rev() {
             let (others, last) = (&self.wanted[..length - 1], self.wanted[length - 1]);
             let Some(demand) = self.named.demand(moment, &self.wanted[..length]) else { continue };
+            let demand = if self.drops_terms { demand.without_term() } else { demand };
             if fits(&demand) {
                 return Some(demand);
             }
@@ -463,7 +478,9 @@ impl<'s> Space<'s> {
             let count = (wanted.iter().max()? - wanted.iter().min()? + 1) as f64;
             let squeezed = libm::floor((self.room - THINNEST_FOLD) / count).min(step);
             let is_needed = count * step > self.room - fold;
-            if is_needed && entry_width(squeezed) >= readable_width(self.sheet, self.height, self.term_width) {
+            let has_terms = self.sheet.moment.parts.has(RaftPart::EntryTerms) && !self.drops_terms;
+            let readable = readable_width(self.sheet, has_terms && self.height < TWO_LINES, self.term_width);
+            if is_needed && entry_width(squeezed) >= readable {
                 return Some(Widths { step: squeezed, fold: libm::floor(self.room - count * squeezed) });
             }
         }
@@ -550,7 +567,7 @@ fn wants_whole_logs(sheet: &Sheet<'_>) -> bool {
     let Sheet { moment, view, seating, .. } = sheet;
     let has_lost_words = seating.is_compact && view.extent.demands.has_content();
     let is_short_story = view.extent.is_known() && view.final_index.max(moment.last_index()) <= SHORT_LOG;
-    (has_lost_words || (view.is_phone && is_short_story)) && view.first_column.is_none()
+    (has_lost_words || ((view.is_phone || view.is_figure(moment)) && is_short_story)) && view.first_column.is_none()
 }
 
 /// Returns the indexes that should have a column, the most important one first. The logs reach from `start` to `end`.
@@ -592,14 +609,14 @@ fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
 }
 
 /// Returns the narrowest step at which the latest entries show their content, at least in its short form.
-fn readable_step(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
-    let needed = readable_width(sheet, height, term_width);
+fn readable_step(sheet: &Sheet<'_>, has_term_beside: bool, term_width: f64) -> f64 {
+    let needed = readable_width(sheet, has_term_beside, term_width);
     // Beyond the usual steps, the gap between two entries is a tenth of their width, as in `entry_width`.
     STEPS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
 }
 
 /// Returns the width of an entry at which the latest entries show their content, at least in its short form.
-fn readable_width(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
+fn readable_width(sheet: &Sheet<'_>, has_term_beside: bool, term_width: f64) -> f64 {
     let font = Font::regular(sheet.view.smallest());
     let mut content = content_width(font, text::NO_OP);
     if let Some(server) = sheet.moment.servers.iter().max_by_key(|server| server.last().index) {
@@ -612,8 +629,7 @@ fn readable_width(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
 
     // A long value is cut, so that it does not fold all others.
     content = content.min(LONG_VALUE);
-    let is_beside_term = height < TWO_LINES && sheet.moment.parts.has(RaftPart::EntryTerms);
-    PADDING + if is_beside_term { content + term_width + 9.0 } else { content.max(term_width) }
+    PADDING + if has_term_beside { content + term_width + 9.0 } else { content.max(term_width) }
 }
 
 /// Returns the width of an entry in a column.

@@ -1,4 +1,5 @@
 //! One entry of a log. It is dashed while it is only stored, and filled once its server knows that it is committed.
+//! Until it is on the disk, it is dotted.
 //!
 //! An entry shows its *content* (a [`Caption`] such as `x=2`), its term, or both. A *lit* entry is one that the picture
 //! stresses: it has its full colour, and the others are pale.
@@ -43,14 +44,16 @@ const THREE_LINES: f64 = 50.0;
 
 pub fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
     let is_hole = server.entry(index).is_some_and(|entry| entry.term == HOLE_TERM);
-    if is_hole {
-        EntryState::Unsaved
-    } else if index <= server.commit.0 {
-        EntryState::Committed
-    } else if index <= server.durable.0 {
-        EntryState::Stored
-    } else {
-        EntryState::Unsaved
+    if is_hole { EntryState::Unsaved } else { state_on_disk(server, index) }
+}
+
+/// Like [`state_at`], but treats a hole of Multi-Paxos like any other entry.
+pub fn state_on_disk(server: &ServerState<'_>, index: u64) -> EntryState {
+    match (index <= server.commit.0, index <= server.durable.0) {
+        (true, true) => EntryState::Committed,
+        (true, false) => EntryState::CommittedInMemory,
+        (false, true) => EntryState::Stored,
+        (false, false) => EntryState::Unsaved,
     }
 }
 
@@ -79,6 +82,7 @@ pub fn plate(area: Rect, hue: u8, state: EntryState, is_lit: bool) -> Shape {
         EntryState::Committed => plate.filled(if is_lit { strong } else { tint }).lined(pen),
         EntryState::Stored if is_large => plate.filled(Colour::Card).lined(pen.dashed(4.0, 5.0)),
         EntryState::Stored => plate.filled(Colour::Card).lined(pen.dashed(2.5, 3.5)),
+        EntryState::CommittedInMemory => plate.filled(tint).lined(Pen::new(strong, 2.0).dashed(0.1, 5.0)),
         EntryState::Unsaved => plate.filled(Colour::Card).lined(pen.dashed(0.1, 5.0)),
         EntryState::InSnapshot => plate.filled(Colour::Tint(GREY)).lined(Pen::new(Colour::Edge, 1.0)),
     }
@@ -131,7 +135,7 @@ impl Cell<'_> {
         if caption.text.is_empty() {
             return [self.term_alone()].into();
         }
-        if self.grid.has_term_above(self.at.index.0) {
+        if self.grid.drops_terms || self.grid.has_term_above(self.at.index.0) {
             return self.content_alone(caption);
         }
         if self.area.height() >= TWO_LINES { self.content_above_term(caption) } else { self.one_line(caption) }
@@ -297,7 +301,8 @@ pub fn line_offset(height: f64) -> f64 {
 /// Returns true if the entries at an index have room for a content, at least in its short form.
 pub fn shows_whole(sheet: &Sheet<'_>, grid: &Grid, index: Index, caption: Caption<'_>) -> bool {
     let font = Font::regular(sheet.view.smallest());
-    let is_beside_term = grid.height < TWO_LINES && !grid.has_term_above(index.0);
+    let has_term = sheet.moment.parts.has(RaftPart::EntryTerms) && !grid.drops_terms;
+    let is_beside_term = has_term && grid.height < TWO_LINES && !grid.has_term_above(index.0);
     let room = grid.width - PADDING - if is_beside_term { font.width("t1") + BEFORE_TERM } else { 0.0 };
     grid.shows_content() && content_width(font, &sheet.view.say_within(caption, font, room)) <= room
 }

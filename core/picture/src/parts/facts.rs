@@ -45,7 +45,7 @@ pub struct DrawnCount {
     pub is_committed: bool,
 }
 
-/// Names a committed entry that no server has any more.
+/// Names a committed entry that no server has any more, or counts several lost writes.
 pub fn draw_loss(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Sheet { moment, view, seating, .. } = *sheet;
     if !view.has_facts || moment.history.is_none() {
@@ -55,7 +55,13 @@ pub fn draw_loss(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Some(island) = seating.islands.iter().rfind(|island| island.has_foot()) else { return };
 
     let font = Font::bold(view.smallest());
-    let words = view.say(text::lost(moment.name_of(lost.index, entry), moment.parts));
+    let writes = moment.lost_writes();
+    let words = match writes.len() {
+        0 => text::lost(moment.name_of(lost.index, entry), moment.parts),
+        1 => text::lost(moment.name_of(writes[0].0.index, writes[0].1), moment.parts),
+        count => text::lost_writes(count, moment.may_have_lost_more(), moment.parts),
+    };
+    let words = view.say(words);
     let words = font.fit(words, grid.right - 12.0 - seating.client_column());
     let at = point(grid.right, island.rows_bottom + island.foot - FOOT_INSET);
     sheet.offer(Layer::Facts, Label::new("lost", at, words, font, Colour::Fault).anchored(Anchor::End));

@@ -17,7 +17,7 @@ use crate::entry_size::PADDING;
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Subject, hue};
-use crate::moment::{Moment, ServerState};
+use crate::moment::{Moment, RaftPart, ServerState};
 use crate::text;
 
 /// The greatest number of coloured stripes in a fold.
@@ -54,7 +54,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
         let end = log.last_index().0.min(fold.last);
         for Stripe { after, last, term } in stripes(sheet.moment, server, log, start, end) {
             let area = area_of(grid, after, last);
-            let hue = term.map_or(GREY, hue);
+            let hue = term.map_or(GREY, |term| hue(sheet.moment.parts.term_of_entry(term)));
             let mut plate = entries::plate(area, hue, state_at(server, last), false);
             let follows_conflict = grid.columns.kept.is_some_and(|conflict| conflict < last);
             if follows_conflict {
@@ -64,6 +64,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
 
             let mut label = None;
             if let Some(term) = term
+                && sheet.moment.parts.has(RaftPart::EntryTerms)
                 && !grid.has_term_above(last)
             {
                 let words = entries::term_words(sheet, term, area.width() - PADDING);
@@ -151,7 +152,8 @@ fn stripe_after(moment: &Moment<'_>, server: &ServerState<'_>, after: u64, end: 
     let first = after + 1;
     let state = state_at(server, first);
     let limit = match state {
-        EntryState::Committed => end.min(server.commit.0),
+        EntryState::Committed => end.min(server.commit.0).min(server.durable.0),
+        EntryState::CommittedInMemory => end.min(server.commit.0),
         EntryState::Stored => end.min(server.durable.0),
         EntryState::Unsaved | EntryState::InSnapshot => end,
     };

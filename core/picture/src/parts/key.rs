@@ -19,6 +19,7 @@ use crate::entry_size::{PADDING, TWO_LINES};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
+use crate::mechanisms::Mechanism;
 use crate::moment::{RaftPart, ServerState};
 use crate::seating::reserved::lease_height;
 use crate::text;
@@ -232,7 +233,8 @@ fn items_in_motion(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<Item> {
 }
 
 fn add_timer_and_log_items(items: &mut Vec<Item>, sheet: &Sheet<'_>, grid: Option<&Grid>) {
-    if sheet.seating.legend_y.is_some() && sheet.view.arrangement == Arrangement::Ring {
+    let has_timers = sheet.moment.parts.has(RaftPart::Timers);
+    if has_timers && sheet.seating.legend_y.is_some() && sheet.view.arrangement == Arrangement::Ring {
         items.push(item(Sign::Timer, text::TIMER));
     }
     if !is_on_lease_axis(sheet)
@@ -323,7 +325,11 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         return items;
     }
 
-    items.push(item(Sign::Entry(EntryState::Stored), text::STORED));
+    // An author's figure explains only the signs that it has.
+    let has_stored = |server: &ServerState<'_>| server.commit < server.durable.min(server.last().index);
+    if !moment.has_chosen_parts || sheet.view.is_chapter() || moment.servers.iter().any(has_stored) {
+        items.push(item(Sign::Entry(EntryState::Stored), text::STORED));
+    }
     if sheet.view.is_calm || moment.servers.iter().any(|server| server.commit > Index(0)) {
         items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
     }
@@ -345,9 +351,11 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         items.insert(position, (Sign::NextIndex, words));
     }
 
-    // An unsaved entry at index 1 does not count.
-    if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
-        items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));
+    // Where an author shows the disks, this sign matters most. Elsewhere, an unsaved entry at index 1 does not count.
+    let is_subject = moment.mechanisms.set.is_about(Mechanism::Durability) && moment.has_chosen_parts;
+    let ignored = Index(u64::from(!is_subject));
+    if moment.servers.iter().any(|server| server.durable.max(ignored) < server.last().index) {
+        items.insert(if is_subject { 0 } else { items.len() }, item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));
     }
     items
 }

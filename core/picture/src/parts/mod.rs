@@ -63,7 +63,7 @@ use crate::subjects::Subjects;
 use crate::view::{Arrangement, View};
 use crate::wording::Wording;
 
-pub(crate) use entries::plate;
+pub(crate) use entries::{plate, state_on_disk};
 pub(crate) use messages::{Flight, Pose, name_of_message};
 pub(crate) use names::name_among;
 pub(crate) use pointer::ring;

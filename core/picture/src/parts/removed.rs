@@ -15,7 +15,7 @@ use crate::entry_size::{PADDING, STRIP, TWO_LINES, has_room_for_strip};
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::{Replaced, ServerState};
+use crate::moment::{RaftPart, Replaced, ServerState};
 use crate::text;
 
 /// The width of an entry that falls out of a log with narrow columns.
@@ -76,7 +76,8 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
     for (index, entry) in removed.iter().filter(|(index, _)| grid.shows(index.0)) {
         let area = if *index <= last { split_cell(sheet, grid, index.0).1 } else { grid.cell(index.0, 0.0) };
         let face = Rect::around(Point::default(), grid.width, area.height());
-        let content = if grid.shows_content() { Some(entry) } else { None };
+        let has_content = grid.shows_content() || !sheet.moment.parts.has(RaftPart::EntryTerms);
+        let content = has_content.then_some(entry);
         let label = label(sheet, entry.term, content, face, 0.0);
         let subject = Subject::Replaced(Position { term: entry.term, index: *index });
         marks.push(Group::new(subject, area.centre(), struck_out(face, label)).into());
@@ -128,7 +129,8 @@ fn label(sheet: &Sheet<'_>, term: Term, entry: Option<&Entry>, face: Rect, y: f6
     let font = Font { size, is_bold: face.width() > 20.0 };
     let caption = entry.map(|entry| Caption::of_entry(sheet.moment, entry)).filter(|caption| !caption.text.is_empty());
     let room = if caption.is_some() { face.width() - PADDING } else { face.width() };
-    let caption = caption.unwrap_or(Caption::plain(term.into()));
+    let has_terms = sheet.moment.parts.has(RaftPart::EntryTerms);
+    let caption = caption.unwrap_or(Caption::plain(if has_terms { term.into() } else { Text::default() }));
     entries::content(sheet, caption, point(0.0, y), font, room, Colour::Fault)
 }
 

@@ -47,7 +47,7 @@ fn name_and_detail(
     font: Font,
     room: f64,
 ) -> (Option<String>, Option<String>) {
-    let SnapshotContent { last, values, sessions, .. } = snapshot;
+    let SnapshotContent { last, shown_term, values, sessions, .. } = snapshot;
     let range = || Text::verbatim(text::range(1, last.index.0));
     let name = sheet.fitting(&[text::snapshot(last.index), text::SNAPSHOT.into(), range()], font, room);
     if name.is_none() || grid.height < TWO_LINES {
@@ -61,13 +61,14 @@ fn name_and_detail(
     }
 
     let content = joined(values.clone(), sessions.clone());
+    let long_term = shown_term.map(text::term).unwrap_or_default();
     let details = [
-        joined(text::term(last.term), content.clone()),
-        joined(text::short_term(last.term), content.clone()),
+        joined(long_term.clone(), content.clone()),
+        joined(shown_term.map(text::short_term).unwrap_or_default(), content.clone()),
         content,
         sessions.clone(),
         values.clone(),
-        text::term(last.term),
+        long_term,
     ];
     (name, sheet.fitting(&details, font, room))
 }

@@ -8,6 +8,7 @@ use super::{Layer, Sheet};
 use crate::geometry::{Rect, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
+use crate::seating::reserved::BARE_TRAY;
 
 pub fn tray(area: Rect) -> Mark {
     Shape::plate(area, 9.0).named("tray").filled(Colour::Faint).lined(Pen::new(Colour::Edge, 1.2)).into()
@@ -21,7 +22,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         return;
     }
     let left = grid.left - width;
-    draw_heading(sheet, left, width);
+    if width > BARE_TRAY {
+        draw_heading(sheet, left, width);
+    } else {
+        draw_bare_heading(sheet, grid.left - 6.0);
+    }
 
     let size = sheet.view.smallest();
     let half_height = (grid.height / 2.0 + 5.0).min(seating.pitch / 2.0 - 1.0);
@@ -35,7 +40,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
 
         // The words stand out while the term or the vote in memory differs from them.
         let ink = if disk.is_behind { Colour::Ink } else { Colour::Soft };
-        for (line, down) in disk.lines().into_iter().zip(line_offsets) {
+        let lines = disk.lines().filter(|_| width > BARE_TRAY);
+        if lines.is_none() {
+            marks.push(DISK.lined(point(left + width / 2.0 + 0.5, seat.at.y), Colour::Soft, 1.3));
+        }
+        for (line, down) in lines.into_iter().flatten().zip(line_offsets) {
             let Some(words) = sheet.fitting(&[line], Font::regular(size), width - inset) else { continue };
             let font = Font { size, is_bold: disk.is_behind && Font::bold(size).width(&words) <= width - inset };
             let label = Label::new("durable", point(left + inset, seat.at.y + down), words, font, ink);
@@ -43,6 +52,14 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         }
         sheet.add(Layer::Facts, Group::part("disk-tray", marks).into());
     }
+}
+
+/// Names the trays that have their own signs. The words end where the indexes begin.
+fn draw_bare_heading(sheet: &mut Sheet<'_>, right: f64) {
+    let font = Font::regular(sheet.view.smallest());
+    let at = point(right, sheet.heading_y());
+    let label = Label::new("", at, sheet.view.say(text!("on disk")), font, Colour::Soft);
+    sheet.offer(Layer::Facts, label.anchored(Anchor::End));
 }
 
 fn draw_heading(sheet: &mut Sheet<'_>, left: f64, width: f64) {

@@ -1,6 +1,5 @@
 //! The positions of the clients' cards: in the row of their server, in the free corners of the ring, or above the
-//! servers. From above, a line would pass through the wall of a partition, so in a story a card moves down to the foot
-//! of its server's island.
+//! servers. `story_clients.rs` chooses among these places for a whole story.
 //!
 //! Beside the servers, each card has a [`Wish`]. The cards take their positions in turn, each as near to its wish as
 //! the earlier ones allow.
@@ -14,7 +13,7 @@ use core::ops::RangeInclusive;
 use raft_sim_engine::world::kv_store::ClientId;
 
 use super::board::ROOMY_WHITEBOARD;
-use super::{Island, Seating, TIGHT, WALL};
+use super::{Island, Seating, WALL};
 use crate::geometry::{Rect, bounded, point};
 use crate::moment::{ClientState, Moment};
 use crate::subjects::{Card, cards};
@@ -41,7 +40,7 @@ struct Wish {
 }
 
 /// The distance of a card from the left edge.
-const MARGIN: f64 = 8.0;
+pub(super) const MARGIN: f64 = 8.0;
 
 /// The width that the margins take from a line of cards above the servers.
 const STRIP_MARGINS: f64 = 12.0;
@@ -60,23 +59,15 @@ const VIEWER_WIDTH: f64 = 880.0;
 const LOW_CARD: f64 = 28.0;
 
 /// The heights of a card with two lines.
-const SMALL_CARD: f64 = 42.0;
+pub(super) const SMALL_CARD: f64 = 42.0;
 const LARGE_CARD: f64 = 54.0;
 
 /// The space between two cards.
-const GAP: f64 = 6.0;
+pub(super) const GAP: f64 = 6.0;
 
 /// The limits for the width of a card above the servers.
 const MIN_STRIP_CARD_WIDTH: f64 = 170.0;
 const MAX_STRIP_CARD_WIDTH: f64 = 280.0;
-
-/// The height of a card in the foot of an island, and that of the lowest foot with room for it.
-const FOOT_CARD: f64 = 22.0;
-const FOOT_FOR_CARD: f64 = 24.0;
-
-/// The share of the picture's width that such a card takes, and its limit. The facts of the cluster need the rest.
-const FOOT_CARD_SHARE: f64 = 0.42;
-const MAX_FOOT_CARD_WIDTH: f64 = 200.0;
 
 /// The width in which the heading can name an exchange and its sender.
 const NARROWEST_HEADING: f64 = 180.0;
@@ -211,6 +202,9 @@ impl Seating {
         self.fill_slots(&kept, earlier);
 
         self.heading = point(12.0, 18.0);
+        if view.extent.is_known() && !view.is_chapter() && !view.is_board && self.seat_for_story(moment, view) {
+            return;
+        }
         match self.client_place {
             ClientPlace::Column => {
                 let stay = |card: usize| Some(Wish { card, y: earlier.clients[kept[card]?].1.centre().y });
@@ -225,10 +219,7 @@ impl Seating {
                     if !view.is_sandbox || chooses_side { self.wishes(moment, view, &clients) } else { Vec::new() };
                 self.seat_in_corners(&wishes, view);
             }
-            ClientPlace::Above => {
-                self.seat_above(moment, view);
-                self.move_behind_walls(moment, view, &clients);
-            }
+            ClientPlace::Above => self.seat_above(moment, view),
         }
     }
 
@@ -280,15 +271,20 @@ impl Seating {
         wishes
     }
 
-    /// Gives each card a free place near its wish. The first `staying` wishes are the places that these cards have.
-    fn seat_in_column(&mut self, wishes: &[Wish], staying: usize) {
-        let height = if self.width >= WIDE && column_height(wishes.len(), LARGE_CARD) <= self.height {
+    /// Returns the height of the cards in a column of so many.
+    pub(super) fn card_height(&self, count: usize) -> f64 {
+        if self.width >= WIDE && column_height(count, LARGE_CARD) <= self.height {
             LARGE_CARD
-        } else if column_height(wishes.len(), SMALL_CARD) <= self.height {
+        } else if column_height(count, SMALL_CARD) <= self.height {
             SMALL_CARD
         } else {
             LOW_CARD
-        };
+        }
+    }
+
+    /// Gives each card a free place near its wish. The first `staying` wishes are the places that these cards have.
+    fn seat_in_column(&mut self, wishes: &[Wish], staying: usize) {
+        let height = self.card_height(wishes.len());
         let step = height + GAP;
         let min_y = ABOVE_COLUMN + height / 2.0;
         let max_y = self.height - UNDER_COLUMN - height / 2.0;
@@ -334,12 +330,7 @@ impl Seating {
     fn seat_in_corners(&mut self, wishes: &[Wish], view: &View<'_>) {
         let half = SMALL_CARD / 2.0;
         let missing_rows = view.extent.servers.saturating_sub(self.servers.len()) as f64;
-        let inset = (self.pitch / 2.0).max(self.half.y);
-
-        // A card moves away from the server in the next row, as far as the heading and the key allow.
-        let nudge = 6.0;
-        let upper = (self.rows_top() + inset - nudge).max(ABOVE_COLUMN + half);
-        let lower = (self.rows_bottom() + missing_rows * self.pitch - inset + nudge).min(self.height - 24.0 - half);
+        let [upper, lower] = self.corners(self.rows_top(), self.rows_bottom() + missing_rows * self.pitch);
 
         let is_first_above = match wishes {
             [first, second] => first.y <= second.y,
@@ -355,8 +346,17 @@ impl Seating {
         }
     }
 
+    /// Returns the y of the two cards beside rows with these edges.
+    pub(super) fn corners(&self, rows_top: f64, rows_bottom: f64) -> [f64; 2] {
+        let half = SMALL_CARD / 2.0;
+        // A card moves away from the server in the next row, as far as the heading and the key allow.
+        let nudge = 6.0;
+        let inset = (self.pitch / 2.0).max(self.half.y) - nudge;
+        [(rows_top + inset).max(ABOVE_COLUMN + half), (rows_bottom - inset).min(self.height - 24.0 - half)]
+    }
+
     /// Puts the clients side by side. The heading is above or beside them, so that their lines do not cross it.
-    fn seat_above(&mut self, moment: &Moment<'_>, view: &View<'_>) {
+    pub(super) fn seat_above(&mut self, moment: &Moment<'_>, view: &View<'_>) {
         let used_slots = self.card_slots.iter().max().map_or(0, |last| last + 1);
         let count = if view.is_sandbox { used_slots } else { card_count(moment, view) };
         let columns = cards_per_line(self.width).min(count).max(1);
@@ -384,27 +384,6 @@ impl Seating {
         for ((_, card), n) in self.clients.iter_mut().zip(&self.card_slots) {
             let corner = point(MARGIN + (n % columns) as f64 * width, top + (n / columns) as f64 * (LOW_CARD + GAP));
             *card = Rect::new(0.0, 0.0, width - GAP, LOW_CARD).moved(corner);
-        }
-    }
-
-    /// Moves one card from above into the foot of each island under a wall: that of its latest client.
-    fn move_behind_walls(&mut self, moment: &Moment<'_>, view: &View<'_>, clients: &[&ClientState<'_>]) {
-        // Some facts leave no room in a foot that is narrow, or that also has the key.
-        let is_foot_tight = self.width < TIGHT || self.legend_y.is_none();
-        let has_long_facts = self.reserved.rails > 0.0 || moment.shows_violation() || moment.has_lost_entry();
-        // Outside a story, a client can change sides many times in a second.
-        if !view.extent.is_known() || view.is_chapter() || view.is_board || (is_foot_tight && has_long_facts) {
-            return;
-        }
-
-        let right = MARGIN + (self.width * FOOT_CARD_SHARE).min(MAX_FOOT_CARD_WIDTH);
-        for island in self.islands.iter().skip(1).filter(|island| island.foot >= FOOT_FOR_CARD) {
-            let asks_here = |card: &usize| clients[*card].asked.is_some_and(|id| island.servers.contains(&id));
-            let recency = |card: &usize| (clients[*card].verdict.is_none(), clients[*card].ended);
-            if let Some(card) = (0..clients.len()).filter(asks_here).max_by_key(recency) {
-                let top = island.rows_bottom + 2.0;
-                self.clients[card].1 = Rect::new(MARGIN, top, right, top + FOOT_CARD);
-            }
         }
     }
 

@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 
 use raft_core::ServerId;
 
+use super::story_clients::OuterRows;
 use super::{Island, NO_FOOT, Seat, Seating, TIGHT, UNDER_WALL, WALL, WIDE, board, reserved, round, seat_count};
 use crate::moment::{Moment, RaftPart, sides};
 use crate::view::{Arrangement, View};
@@ -166,10 +167,11 @@ impl Seating {
             frame.head += strip;
         }
 
-        let readable_row = self.readable_row(view, frame, frame.row_height(view, rows));
+        let readable_row = self.readable_row(moment, view, frame, frame.row_height(view, rows));
 
+        let may_be_compact = self.is_compact || (view.is_figure(moment) && self.width < TIGHT);
         // The heading must not be in the way of the clients' lines, and has no room left of compact logs.
-        if self.shows_messages_in_rows(view) && (!can_share_line || self.is_compact) {
+        if self.shows_messages_in_rows(view) && (!can_share_line || may_be_compact) {
             frame = frame.with_own_heading();
         }
 
@@ -211,10 +213,11 @@ impl Seating {
     }
 
     /// Returns the height that the extras must leave to a row, which has `row_height` without them.
-    fn readable_row(&self, view: &View<'_>, frame: Frame, row_height: f64) -> f64 {
+    fn readable_row(&self, moment: &Moment<'_>, view: &View<'_>, frame: Frame, row_height: f64) -> f64 {
         // In two cases, the extras must not turn discs into pills. On a phone, the wider pills would squeeze the lane.
         // In a story, a few moments with many walls would force pills on all other moments.
-        let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view) && !self.is_compact;
+        let keeps_words = !self.is_compact || view.is_figure(moment);
+        let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view) && keeps_words;
         let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height >= DISC_ROW;
         if keeps_discs { DISC_ROW } else { READABLE_ROW }
     }
@@ -372,7 +375,17 @@ impl Seating {
     pub(super) fn stack_rows(&mut self, moment: &Moment<'_>, rows: Rows) {
         let Rows { groups, frame, count: rows, overhang, .. } = rows;
         let islands = groups.len().max(1);
-        let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
+        let height_of_rows = |islands: usize| rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
+        let used = frame.height_with(islands) + height_of_rows(islands);
+
+        let margin = (self.height - frame.height() - height_of_rows(frame.islands)) / 2.0;
+        let below = frame.foot + frame.leases + frame.key;
+        self.outer_rows = OuterRows {
+            top: frame.head + margin + overhang,
+            bottom: self.height - margin - below - overhang,
+            divider: frame.divider() + 2.0 * overhang,
+            overhang,
+        };
 
         self.servers = moment.servers.iter().map(|server| Seat::of(server.id)).collect();
         let count = groups.len();
@@ -419,7 +432,7 @@ fn row_count(moment: &Moment<'_>, view: &View<'_>, islands: usize) -> f64 {
 }
 
 /// Returns the groups of a partition. In each, the servers of a site stand together.
-fn groups(moment: &Moment<'_>) -> Vec<Vec<ServerId>> {
+pub(crate) fn groups(moment: &Moment<'_>) -> Vec<Vec<ServerId>> {
     let in_sites = moment.sites.iter().flat_map(|site| &site.servers).copied();
     let mut order = Vec::new();
     for id in in_sites.chain(moment.servers.iter().map(|server| server.id)) {

@@ -7,6 +7,7 @@
 use super::Seating;
 use crate::mechanisms::Mechanism;
 use crate::moment::{Moment, RaftPart};
+use crate::named::SHORT_LOG;
 use crate::view::{Arrangement, View};
 
 /// The width of a rail with the space around it.
@@ -14,6 +15,12 @@ pub const RAIL: f64 = 33.0;
 
 /// The distance between two bars of leases.
 pub const LEASE_ROW: f64 = 17.0;
+
+/// The width of a tray that has only the sign of a disk before its entries.
+pub const BARE_TRAY: f64 = 20.0;
+
+/// The width of a column that shows a short value.
+const VALUE: f64 = 41.0;
 
 /// The width that the logs keep in any case.
 const NARROWEST_LOGS: f64 = 80.0;
@@ -48,7 +55,8 @@ impl Reserved {
     /// Divides the room right of the servers. The rails come first.
     pub fn of(moment: &Moment<'_>, view: &View<'_>, room: f64) -> Reserved {
         let set = moment.mechanisms.set;
-        if set.is_empty() || view.is_whiteboard || !moment.parts.has(RaftPart::Logs) {
+        let is_plain_drawing = view.is_whiteboard && (!moment.has_chosen_parts || view.is_board);
+        if set.is_empty() || is_plain_drawing || !moment.parts.has(RaftPart::Logs) {
             return Reserved::default();
         }
 
@@ -61,12 +69,10 @@ impl Reserved {
         } else {
             0.0
         };
-        let wanted_trays = if set.has(Mechanism::Durability) { view.smallest() * 5.5 + margin / 2.0 } else { 0.0 };
 
-        // Each gets its whole width or nothing.
-        let spare = room - NARROWEST_LOGS;
-        let rails = if wanted_rails <= spare { wanted_rails } else { 0.0 };
-        let trays = if wanted_trays <= spare - rails { wanted_trays } else { 0.0 };
+        // The rails get their whole width or nothing.
+        let rails = if wanted_rails <= room - NARROWEST_LOGS { wanted_rails } else { 0.0 };
+        let trays = if set.has(Mechanism::Durability) { tray_width(moment, view, room - rails, margin) } else { 0.0 };
         Reserved { rails, trays, remarks: if is_roomy { LONG_REMARK } else { Reserved::SHORT_REMARK } }
     }
 
@@ -75,10 +81,18 @@ impl Reserved {
         self.rails + self.trays
     }
 
-    /// Returns true if it leaves out none of the mechanisms that another one has.
+    /// Returns true if it leaves out none of the mechanisms and words that another one has.
     pub fn has_all_of(self, other: Reserved) -> bool {
-        (self.rails > 0.0) == (other.rails > 0.0) && (self.trays > 0.0) == (other.trays > 0.0)
+        (self.rails > 0.0) == (other.rails > 0.0) && (self.trays > BARE_TRAY) == (other.trays > BARE_TRAY)
     }
+}
+
+/// Returns the width of the trays. They give up their words before the logs give up a value of a story.
+fn tray_width(moment: &Moment<'_>, view: &View<'_>, room: f64, margin: f64) -> f64 {
+    let with_words = view.smallest() * 5.5 + margin / 2.0;
+    let values = if view.extent.clients > 0 { view.final_index.min(SHORT_LOG) as f64 * VALUE } else { 0.0 };
+    let has_words = moment.parts.has(RaftPart::Terms) && with_words <= room - values.max(NARROWEST_LOGS);
+    if has_words { with_words } else { BARE_TRAY }
 }
 
 /// Returns the space around the rails. It must stay below `RAIL`: `parts/rails.rs` recovers it as `rails % RAIL`.

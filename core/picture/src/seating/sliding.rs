@@ -26,12 +26,7 @@ impl Seating {
 
         let has_moved_server = seats.any(|(here, there)| here.at.distance(there.at) > 1.0);
         let has_other_rails = other.is_sandbox && self.reserved.rails != other.reserved.rails;
-        has_moved_server || has_other_rails || (other.clients_slide && self.has_moved_client(other))
-    }
-
-    fn has_moved_client(&self, other: &Seating) -> bool {
-        let mut cards = self.clients.iter().zip(&other.clients);
-        cards.any(|((id, here), (other_id, there))| id == other_id && here.centre().distance(there.centre()) > 1.0)
+        has_moved_server || has_other_rails
     }
 
     /// Returns the seating at a share of the slide from an earlier one to this one.

@@ -47,6 +47,9 @@ const GIVEN_ENTRY: f64 = 41.0;
 /// The width of a column whose entries show their content.
 pub(super) const READABLE_ENTRY: f64 = 48.0;
 
+/// The least width of a column with a value such as `x=1`.
+const NARROWEST_VALUE: f64 = 36.0;
+
 /// The width in which a phone shows three entries, or the terms of six.
 const PHONE_LOGS: f64 = 152.0;
 
@@ -201,12 +204,19 @@ impl Seating {
         if !moment.parts.has(RaftPart::Logs) {
             return Vec::new();
         }
-        view.extent.demands.at(self.pitch).map(|demand| demand.width(moment, view, self.pitch)).collect()
+        let named = view.extent.demands.at(self.pitch).map(|demand| demand.width(moment, view, self.pitch));
+
+        // The values in a figure are its subject, whether or not a caption names them.
+        let has_values = view.is_figure(moment) && view.extent.clients > 0 && view.final_index <= SHORT_LOG;
+        named.chain(has_values.then_some(view.final_index as f64 * NARROWEST_VALUE)).collect()
     }
 
-    /// Returns the number of demands for which the logs are too narrow.
+    /// Returns the number of demands for which the logs are too narrow. Rails that the author names outweigh them all.
     pub(super) fn unmet_demands(&self, moment: &Moment<'_>, view: &View<'_>) -> usize {
-        self.demanded_widths(moment, view).into_iter().filter(|width| *width > self.logs.1 - self.logs.0).count()
+        let widths = self.demanded_widths(moment, view);
+        let lacks_rails = self.reserved.rails == 0.0 && Reserved::of(moment, view, f64::MAX).rails > 0.0;
+        let for_rails = if moment.has_chosen_parts && lacks_rails { widths.len() + 1 } else { 0 };
+        for_rails + widths.into_iter().filter(|width| *width > self.logs.1 - self.logs.0).count()
     }
 
     /// Returns the width that meets all demands up to a `limit`, in whole pixels.
@@ -228,6 +238,7 @@ impl Seating {
         }
         if self.width < TIGHT {
             return match entries {
+                _ if view.is_figure(moment) => entries as f64 * READABLE_ENTRY,
                 ..=2 => 100.0,
                 4 => 165.0,
                 // A fold for the first no-op, and four entries with their contents.
@@ -377,7 +388,7 @@ impl Seating {
         let has_messages = self.shows_messages_in_rows(view);
         let left = if has_messages { self.client_column() } else { self.client_column().max(8.0) };
         self.buttons = self.buttons_width(view);
-        self.lane = self.min_lane_width(view);
+        self.lane = self.min_lane_width(moment, view);
 
         let server_width = 2.0 * self.half.x + self.word_gap() + self.head_width();
         let available = self.right_edge() - left - server_width;
@@ -394,6 +405,9 @@ impl Seating {
             } else if view.is_whiteboard {
                 // Most stops of a drawn story have no message.
                 160.0
+            } else if view.is_figure(moment) {
+                // A figure has its subject in the logs.
+                if self.width < TIGHT { 62.0 } else { 160.0 }
             } else if view.has_wide_lane {
                 260.0
             } else {
@@ -412,14 +426,15 @@ impl Seating {
         self.oval = Rect::new(x, self.rows_top(), x, self.height);
     }
 
-    fn min_lane_width(&self, view: &View<'_>) -> f64 {
+    fn min_lane_width(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         if view.is_board {
             return self.inbox_width(view);
         }
 
         let is_tight = self.width < TIGHT;
         match (self.shows_messages_in_rows(view), is_tight) {
-            (true, true) if self.is_compact => 50.0,
+            (true, true) if view.is_figure(moment) && !moment.parts.has_messages_of_servers() => 30.0,
+            (true, true) if self.is_compact || view.is_figure(moment) => 50.0,
             (true, true) => 62.0,
             (true, false) => 108.0,
             (false, true) => 0.0,

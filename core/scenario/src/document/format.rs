@@ -38,7 +38,11 @@ fn section(runs: &[DocumentRun]) -> String {
         None => "raft 1\n".into(),
     };
 
-    for line in &shared_lines(runs) {
+    let lines = shared_lines(runs);
+    for (line, number) in lines.iter().zip(1..) {
+        if runs[0].lesson.has_needless_only && number == lines.len() {
+            out += "only 1 ";
+        }
         out += &line.with_only(runs.len());
         match &line.below[..] {
             [action] if action.fits_beside(line) => out.extend([" ", &action.text]),
@@ -74,7 +78,7 @@ fn shared_lines(runs: &[DocumentRun]) -> Vec<SharedLine> {
 
 fn header_lines(run: &DocumentRun) -> Vec<String> {
     // Without `..`, a new field does not compile until it is written.
-    let LessonLines { shown_parts, buttons: _, options: _, detour: _, price, control } = &run.lesson;
+    let LessonLines { has_needless_only: _, buttons: _, options: _, detour: _, price, control } = &run.lesson;
     let LevelLines {
         name,
         broken_rule,
@@ -95,7 +99,6 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
     lines.extend(of_scenario.lines().map(String::from));
 
     // The statements of a lesson.
-    lines.extend(shown_parts.iter().map(|parts| [&["show"], &parts[..]].concat().join(" ")));
     lines.extend(price.iter().map(|sentence| format!("price {}", sentence.value)));
     lines.extend(control.iter().map(|_| String::from("control")));
 

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use raft_core::compact;
 
 use super::statements::{self, OwnLines, ParseOwn};
-use super::{DocumentKind, DocumentRun, LessonLines, OnLine, PICTURE_PARTS, used_names};
+use super::{DocumentKind, DocumentRun, LessonLines, OnLine, used_names};
 use crate::labels::Labels;
 use crate::lex::{Line, Result, Roster};
 use crate::parse::{self, Statement, at_start, is_trigger};
@@ -226,7 +226,7 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> OrMistakes<DocumentRun> 
     let parsed = parse::parse_lines(lines, &names, &mut |line, step| {
         let (row, mut rest) = statements::find(line)?;
         if !row.parse.kinds.contains(&kind) {
-            return Some(Err(line.error_here(wrong_kind(row)?)));
+            return Some(Err(line.error_here(wrong_kind(row, kind)?)));
         }
         Some((row.parse.read)(&mut own, &mut rest, step).and_then(|()| rest.end()))
     });
@@ -246,20 +246,15 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> OrMistakes<DocumentRun> 
 
 /// Returns the problem with a statement of another kind of document. `None` leaves it to the table of every run,
 /// which reports it as unknown.
-fn wrong_kind(row: &Statement<ParseOwn>) -> Option<Problem> {
-    Some(match row.parse.kinds {
+fn wrong_kind(row: &Statement<ParseOwn>, kind: DocumentKind) -> Option<Problem> {
+    Some(Problem::Expected(match (row.parse.kinds, kind) {
         // This line is in a text that is read as a scenario.
         _ if row.word == "level" => return None,
-        [DocumentKind::Level] => Problem::Expected("the line \"level NAME\" above a statement of a level"),
-        _ if row.word == "point" => {
-            Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
-        }
-        _ if row.word == "supplied" => Problem::Expected("no \"supplied\" in a lesson or a level"),
-        [DocumentKind::Scenario] => Problem::Expected(
-            "no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level",
-        ),
+        ([DocumentKind::Level], _) => "the line \"level NAME\" above a statement of a level",
+        ([DocumentKind::Scenario], _) => "no \"drawn\" or \"supplied\" in a lesson or a level",
+        (_, DocumentKind::Level) => "no statement about stops or parts in a level, whose player sees every message",
         _ => return None,
-    })
+    }))
 }
 
 /// Gives the `point` lines to their stops, now that these are known.
@@ -301,11 +296,7 @@ fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> 
     }
     check_switches(runs, switches)?;
 
-    // The text may be a lesson only because of a needless `only 1`, which the formatter drops. A `show` with all parts
-    // keeps it a lesson.
-    if runs[0].lesson == LessonLines::default() {
-        runs[0].lesson.shown_parts = Some(PICTURE_PARTS.into());
-    }
+    runs[0].lesson.has_needless_only = runs[0].lesson == LessonLines::default();
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! The statements that only one kind of document has: the labels of a scenario, and the lines of a lesson or a level.
+//! The statements that change no event: the labels of a run, and the lines of a lesson or a level.
 //! They can stand on any line, even above `raft 1`. The parser, the repairs, the completion, the highlighting and the
 //! reference all read this table. The statements of every run are in `parse/header.rs` and `parse/action.rs`.
 //!
@@ -38,6 +38,14 @@ pub(crate) struct ParseOwn {
     pub(crate) read: Read,
 }
 
+const fn of_any_kind(read: Read) -> ParseOwn {
+    ParseOwn { kinds: &[DocumentKind::Scenario, DocumentKind::Lesson, DocumentKind::Level], read }
+}
+
+const fn of_kinds_with_stops(read: Read) -> ParseOwn {
+    ParseOwn { kinds: &[DocumentKind::Scenario, DocumentKind::Lesson], read }
+}
+
 const fn of_scenario(read: Read) -> ParseOwn {
     ParseOwn { kinds: &[DocumentKind::Scenario], read }
 }
@@ -59,7 +67,7 @@ pub(crate) const LOST_WRITE: &str = "a saved write is lost";
 /// The expected context of a `point` line, for errors.
 pub(super) const STOP_ABOVE_POINT: &str = "a step with a \"stop\" above \"point\"";
 
-/// All statements in the order of the reference, which starts its table for lessons and levels at `show`.
+/// All statements in the order of the reference, which starts its table for lessons and levels at `press`.
 ///
 /// `takes` is more than documentation: the parser and the highlighter compare it with `TEXT` to recognise a free text.
 /// The parser also looks for the ending `: TEXT`.
@@ -76,28 +84,28 @@ pub(crate) const STATEMENTS: &[Statement<ParseOwn>] = &[
         takes: "",
         does: "The story opens at its first stop, unless it has an `about` line.",
         example: "starts-at-stop",
-        parse: of_scenario(|own, line, _| set_flag(&mut own.labels.starts_at_stop, line)),
+        parse: of_kinds_with_stops(|own, line, _| set_flag(&mut own.labels.starts_at_stop, line)),
     },
     Statement {
         word: "ends-at-stop",
         takes: "",
         does: "If the last step ends with a caption and no question, the story ends there, without waiting for pending work such as a client's retry.",
         example: "ends-at-stop",
-        parse: of_scenario(|own, line, _| set_flag(&mut own.labels.ends_at_stop, line)),
+        parse: of_kinds_with_stops(|own, line, _| set_flag(&mut own.labels.ends_at_stop, line)),
     },
     Statement {
         word: "name",
         takes: "S1 TEXT",
         does: "The name of a server in pictures and sentences, at most 20 characters. Statements still say `S1`.",
         example: "name S1 Alice",
-        parse: of_scenario(name),
+        parse: of_any_kind(name),
     },
     Statement {
         word: "first-index",
         takes: "N",
         does: "The first index that has a column in the picture. The entries before it are folded.",
         example: "first-index 9",
-        parse: of_scenario(|own, line, _| {
+        parse: of_any_kind(|own, line, _| {
             let index = line.number("an index such as \"first-index 9\"", 1, MAX_LOG as u64)?;
             once(line, own.labels.first_index() > 1)?;
             own.labels.set_first_index(index);
@@ -116,14 +124,14 @@ pub(crate) const STATEMENTS: &[Statement<ParseOwn>] = &[
         takes: "TARGET",
         does: "Under a `stop`: marks a server (`S1`), an entry, or a waiting message (`S1->S2 append`) in its picture. `point messages` chooses the messages that the stop shows.",
         example: "point entry 3 term 2",
-        parse: of_scenario(point),
+        parse: of_kinds_with_stops(point),
     },
     Statement {
         word: "show",
         takes: "PART …",
-        does: "The parts of the picture that a lesson shows.",
+        does: "The only parts of Raft that the picture shows, besides servers, clients and walls.",
         example: "show roles logs",
-        parse: of_lesson(show),
+        parse: of_kinds_with_stops(show),
     },
     Statement {
         word: "press",
@@ -376,7 +384,7 @@ fn point(own: &mut OwnLines, line: &mut Line<'_>, step: Option<usize>) -> Result
 }
 
 fn show(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
-    let parts = own.lesson.shown_parts.get_or_insert_default();
+    let parts = own.labels.show.get_or_insert_default();
     while let Some(word) = line.take() {
         let known = || PICTURE_PARTS.into_iter().chain(PICTURE_MECHANISMS.map(|(word, _)| word));
         let part = known().find(|part| *part == word.text);

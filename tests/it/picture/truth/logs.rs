@@ -89,6 +89,7 @@ fn look(shape: &Shape) -> (EntryState, u8) {
     let Colour::Term(colour) = pen.colour else { panic!("{shape:?} has no term") };
     match pen.dashes {
         None if fill == Colour::Term(colour) || fill == Colour::Tint(colour) => (EntryState::Committed, colour),
+        Some((..1.0, _)) if fill == Colour::Tint(colour) => (EntryState::CommittedInMemory, colour),
         Some((1.0.., _)) if fill == Colour::Card => (EntryState::Stored, colour),
         Some(_) if fill == Colour::Card => (EntryState::Unsaved, colour),
         _ => panic!("{shape:?} has no state"),
@@ -98,6 +99,7 @@ fn look(shape: &Shape) -> (EntryState, u8) {
 fn state(server: &Server, index: u64) -> EntryState {
     match server.view() {
         _ if server.log().term(Index(index)) == Some(Term(0)) => EntryState::Unsaved,
+        Some(view) if index <= view.commit.0 && index > view.durable.0 => EntryState::CommittedInMemory,
         Some(view) if index <= view.commit.0 => EntryState::Committed,
         Some(view) if index > view.durable.0 => EntryState::Unsaved,
         _ => EntryState::Stored,

@@ -23,7 +23,9 @@ use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::dom::browser;
 use crate::program;
-use crate::state::activity::{Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario};
+use crate::state::activity::{
+    Activity, END, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_name,
+};
 use crate::state::app_state::{Model, Page, Selection, Topic};
 use crate::state::navigation::Origin;
 use crate::state::open_run::{OpenRun, Servers};
@@ -135,6 +137,9 @@ fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle
     let mut linked_stop = Ok(None);
     if page.is_embed {
         route.frame = page.embed_options.frame(route.frame, run.is_drawn());
+        if page.embed_options.is_chart_figure {
+            route.stop.get_or_insert_with(|| stop_name(END));
+        }
         linked_stop = stop::add_moment(&mut route, &run);
     }
     let view = route.view;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::Route;
-use raft_sim_explain::storyboard::{Walk, is_story, stops_in};
+use raft_sim_explain::storyboard::{Walk, stops_in};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -54,7 +54,7 @@ pub(super) fn linked_position(route: &Route, story: &Arc<Scenario>) -> Result<us
 /// Plays a story to the stop of a route, and gives the route its time and event. Returns `None` for the beginning, and
 /// for a route that names a moment of its own.
 pub(super) fn add_moment(route: &mut Route, run: &Arc<Scenario>) -> Result<Option<Walk>, UnknownStop> {
-    if has_moment(&route.view) || !is_story(run) {
+    if has_moment(&route.view) {
         return Ok(None);
     }
     let position = linked_position(route, run)?;

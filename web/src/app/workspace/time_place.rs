@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::app::bars::GoToButton;
-use crate::app::chunks::{DETAILS, DIAGRAMS};
+use crate::app::chunks::{CHARTS, DIAGRAMS};
 use crate::components::place_link::ReadButton;
 use crate::dom::flow::When;
 use crate::spacetime::view::SpaceTimeDiagram;
@@ -28,7 +28,7 @@ pub fn TimePlace() -> impl IntoView {
                 <When holds=move || page.workspace.get().shows(DiagramKind::Roles)>
                     <div class="roles-strip">{DIAGRAMS.view(|diagrams| (diagrams.roles)())}</div>
                 </When>
-                <When holds=shows_charts>{DETAILS.view(|details| (details.load_charts)())}</When>
+                <When holds=shows_charts>{CHARTS.view(|charts| (charts.load_charts)())}</When>
                 <div class="diagram-choice">
                     <DiagramButton kind=DiagramKind::SpaceTime name="Show the space-time diagram" words="Diagram" />
                     <DiagramButton kind=DiagramKind::Roles name="Show the roles" words="Roles" />

@@ -8,10 +8,10 @@ pub const STAGED_HEIGHT: u32 = 680;
 /// The height that suits a story with logs in a column of text, and any story on a phone.
 pub const TALL_STORY: i32 = 600;
 
-/// The height of an inline embed's row of controls. `styles/inline.css` has this value and the next two.
-pub const INLINE_CONTROLS: i32 = 32;
+/// The height of an inline embed with only the charts. `www/embed/v1.js` has the same value.
+pub const CHART_FIGURE_HEIGHT: i32 = 300;
 
-/// The height of an inline embed's caption below the width of 560 px.
+/// The height of an inline embed's caption below the width of 560 px. `styles/inline.css` has this value and the next.
 pub const INLINE_CAPTION_ON_PHONE: i32 = 120;
 const INLINE_CAPTION: i32 = 80;
 

@@ -6,7 +6,7 @@
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{distance, text};
 
-use super::{ALL, CONTROLS, Choice, Control, EmbedOptions, PARTS, Part};
+use super::{ALL, CHARTS, CONTROLS, Choice, Control, EmbedOptions, PARTS, Part};
 use crate::state::workspace::DiagramKind;
 use crate::text::common;
 
@@ -48,6 +48,7 @@ impl EmbedOptions {
             (false, false) => DEFAULTS,
         };
 
+        let names_charts = view.as_deref().is_some_and(|list| names_in(list).any(|name| name == CHARTS));
         let choice = match (view.as_deref(), &controls) {
             (None, None) => Choice::Nothing,
             (Some("rows,legend"), None) => Choice::Rows,
@@ -68,13 +69,16 @@ impl EmbedOptions {
             uses_viewer: !raftscope && (controls.is_none() || is_bare_picture),
             is_inline,
             has_story_title: view.is_none() && !is_inline,
-            charts: flag("charts"),
+            charts: if names_charts { Some(true) } else { flag("charts") },
+            is_chart_figure: false,
             has_settings: query("settings").is_some_and(|names| !names.is_empty()),
         };
 
         // In this order: the conflicts depend on the ring, which `rows` implies, and an exam removes the title.
         options.choose_diagram();
         options.combine_picture_parts(view.as_deref().is_some_and(|list| names_in(list).any(|name| name == "all")));
+        let has_only_charts = names_charts && options.parts & !Part::Legend.bit() == 0 && !options.has_settings;
+        options.is_chart_figure = is_inline && has_only_charts;
         options.resolve_conflicts();
         options.has_story_title |= options.shows(Part::Title);
         options
@@ -122,6 +126,9 @@ impl EmbedOptions {
             self.has_caption = false;
         }
 
+        if self.is_chart_figure {
+            self.controls = 0;
+        }
         if self.has_dashboard() {
             // Neither the viewer nor the whiteboard has one.
             self.uses_viewer = false;
@@ -144,7 +151,11 @@ impl EmbedOptions {
 
 /// Returns the error for a `view` that names no known part, unless it asks for none.
 pub fn view_error(list: &str) -> Option<Text> {
-    if part_bits(list) == 0 { unknown_part(list) } else { None }
+    if names_in(list).any(is_part) { None } else { unknown_part(list) }
+}
+
+fn is_part(name: &str) -> bool {
+    name == CHARTS || part_bits(name) != 0
 }
 
 /// Returns the sentences about the first name in a `view` that is no part.
@@ -153,9 +164,9 @@ pub fn unknown_part(list: &str) -> Option<Text> {
         return None;
     }
 
-    let name = names_in(list).find(|name| part_bits(name) == 0)?;
+    let name = names_in(list).find(|name| !is_part(name))?;
     let found = Text::verbatim(common::cut(name, MAX_QUOTED));
-    let hint = suggestion(&found, &PARTS.map(|(name, _)| name));
+    let hint = suggestion(&found, &[&PARTS.map(|(name, _)| name)[..], &[CHARTS]].concat());
     Some(Text::sentences([text!("“{found}” is not a part of an embed.", found), hint]))
 }
 

@@ -77,6 +77,8 @@ pub enum Edit {
     SupplyFromLibrary,
     /// Lists all texts as supplied, as those of a chapter are.
     SupplyAll,
+    /// Removes the label `show`, because the reader experiments with the run.
+    ShowEverything,
 
     /// Lets the user's program be the servers, from the start of the run.
     UseProgram,
@@ -150,7 +152,7 @@ impl Edit {
             Edit::Travel(_) => (Cause::Return, UndoStep::None),
             // Names outlast Undo, and a deleted branch has a button that restores it.
             Edit::Branch(_) => (Cause::Page, UndoStep::None),
-            Edit::SupplyFromLibrary | Edit::SupplyAll => (Cause::Page, UndoStep::None),
+            Edit::SupplyFromLibrary | Edit::SupplyAll | Edit::ShowEverything => (Cause::Page, UndoStep::None),
             Edit::DefaultToProgram | Edit::Answers(_) | Edit::NewProgram(_) => (Cause::Page, UndoStep::None),
         };
         Treatment { cause, undo }
@@ -205,6 +207,10 @@ impl Playback {
             Edit::Story(story, cursor) => self.show_story(&story, cursor),
             Edit::SupplyFromLibrary => self.supply_from_library(),
             Edit::SupplyAll => self.receive(Scenario::clone(self.scenario()).supplied_from(0)),
+            Edit::ShowEverything => {
+                let labels = self.scenario().labels.showing(None);
+                self.receive(Scenario { labels, ..Scenario::clone(self.scenario()) });
+            }
             Edit::UseProgram => self.use_program(),
             Edit::DefaultToProgram => self.hand_to_program(Scenario::clone(self.scenario()), self.goal_or_now()),
             Edit::Answers(answers) => self.take_answers(answers),

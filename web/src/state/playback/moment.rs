@@ -22,7 +22,9 @@ impl Playback {
             self.sandbox_moment()
         };
         moment.sites = &self.scenario().sites;
-        moment.pointed = self.pointed();
+        if !self.is_lesson() {
+            moment.pointed = self.pointed();
+        }
 
         if self.is_by_hand() || self.level().is_some() {
             // The cards of the messages name them, and show their checks.
@@ -55,6 +57,7 @@ impl Playback {
             moment.show_dropped(self.world(), records);
         }
         self.show_followed(&mut moment);
+        moment.obey_show(&scenario.labels);
         moment
     }
 }

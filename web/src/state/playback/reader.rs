@@ -7,6 +7,7 @@
 
 mod cover;
 
+use raft_core::Time;
 use raft_sim_engine::world::event_log::{Failure, Record};
 use raft_sim_explain::narration::{brief, headlines};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk};
@@ -44,6 +45,8 @@ enum Phase {
         cue: usize,
         clock: f64,
     },
+    /// The picture stands still at a time before the position, which an embedding page has chosen.
+    Between,
     Arrived,
 }
 
@@ -201,7 +204,8 @@ impl Reader {
     pub fn epilogue(&self) -> Text {
         let protocol = self.walk.world().protocol();
         let records = headlines(&self.outline.last_records, MAX_NEWS);
-        Text::sentences(records.into_iter().filter_map(|record| brief(record, ShownParts::default(), protocol)))
+        let parts = ShownParts::of(&self.walk.story().labels);
+        Text::sentences(records.into_iter().filter_map(|record| brief(record, parts, protocol)))
     }
 
     /// Returns the step that has ended the story early.
@@ -310,6 +314,9 @@ impl Reader {
         if let Some(cover) = self.cover() {
             return self.without_extras(cover.moment());
         }
+        if self.is_between() {
+            return self.without_extras(self.walk.moment_in_motion());
+        }
         let Phase::Moving { cue, clock } = self.phase else { return self.without_extras(self.walk.moment()) };
 
         let mut moment = self.walk.moment_in_motion();
@@ -343,6 +350,31 @@ impl Reader {
     /// Shows a position without an animation.
     pub(super) fn jump_to(&mut self, position: usize) {
         self.head_for(position, Phase::Pending { animates: false });
+    }
+
+    /// Shows the moment after all events of a time, or the end of a story that is shorter.
+    pub(super) fn seek(&mut self, time: Time) {
+        let first_later = |outline: &Outline| outline.stations.iter().position(|it| it.walk.world().now() > time);
+        while !self.is_outlined() && first_later(&self.outline).is_none() {
+            self.outline.extend(FIRST_SLICE);
+        }
+        let Some(next @ 1..) = first_later(&self.outline) else { return self.jump_to(END) };
+
+        let mut walk = self.outline.stations[next - 1].walk.clone();
+        let is_at_stop = next > 1 && walk.world().now() == time && walk.next_due().is_none_or(|due| due > time);
+        if is_at_stop {
+            return self.jump_to(next - 1);
+        }
+        while walk.next_due().is_some_and(|due| due <= time) && walk.next().is_some() {}
+        walk.pass_time(time);
+
+        self.jump_to(next);
+        (self.walk, self.phase) = (walk, Phase::Between);
+    }
+
+    /// Returns true while the picture stands still between two positions.
+    pub(super) fn is_between(&self) -> bool {
+        self.phase == Phase::Between
     }
 
     /// Starts the animation to any position, from the one before it.
@@ -427,7 +459,7 @@ impl Reader {
     fn add_news(&mut self, records: &[Record]) {
         let protocol = self.walk.world().protocol();
         for record in headlines(records, 1) {
-            let Some(sentence) = brief(record, ShownParts::default(), protocol) else { continue };
+            let Some(sentence) = brief(record, ShownParts::of(&self.walk.story().labels), protocol) else { continue };
             self.news.retain(|earlier| *earlier != sentence);
             self.news.push(sentence);
         }

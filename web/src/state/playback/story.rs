@@ -10,6 +10,7 @@
 #[cfg(test)]
 mod tests;
 
+use raft_core::Time;
 pub use raft_sim_explain::storyboard::is_story;
 use raft_sim_explain::storyboard::{Line, StopText, Walk, stops_in};
 use raft_sim_scenario::{Action, Answers};
@@ -38,6 +39,8 @@ pub enum StoryCommand {
     PlayTo(usize),
     /// Show the way to the present position again.
     Replay,
+    /// Go to a time, which can lie between two positions.
+    Seek(Time),
 }
 
 /// The stops that a story leaves by itself, after the time to read them. It always waits for an answer.
@@ -79,7 +82,7 @@ impl ViewerState {
     /// Advances the animation and the reading time if the story plays, and simulates ahead in any case.
     fn tick(&mut self, is_playing: bool, real_micros: u64, has_time: &mut dyn FnMut() -> bool) -> ViewerTick {
         let reader = &mut self.reader;
-        let was_on_its_way = !reader.has_arrived();
+        let was_on_its_way = !reader.has_arrived() && !reader.is_between();
         let was_outlined = reader.is_outlined();
 
         if is_playing {
@@ -212,7 +215,7 @@ impl Playback {
             StoryCommand::Next if reader.has_arrived() && *animates => reader.animate_to_next(),
             StoryCommand::Next if reader.has_arrived() => reader.jump_to(reader.position() + 1),
             // A second press skips the animation.
-            StoryCommand::Next if is_playing => reader.jump_to(reader.position()),
+            StoryCommand::Next if is_playing || reader.is_between() => reader.jump_to(reader.position()),
             // `follow_reader` resumes a paused animation.
             StoryCommand::Next => {}
             StoryCommand::Back if reader.bookmark().is_first => return false,
@@ -223,6 +226,7 @@ impl Playback {
             // The way to the first stop only prepares the story, and would first take its picture away.
             StoryCommand::PlayTo(position @ 2..) if *animates => reader.animate_to(position),
             StoryCommand::To(position) | StoryCommand::PlayTo(position) => reader.jump_to(position),
+            StoryCommand::Seek(time) => reader.seek(time),
             // The motion is all that this command asks for, so it also plays if motion is reduced.
             StoryCommand::Replay => reader.animate_to(reader.position()),
         }
@@ -258,7 +262,7 @@ impl Playback {
         let was_playing = self.is_playing();
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         viewer.autoplay = autoplay;
-        let has_arrived = viewer.reader.has_arrived();
+        let has_arrived = viewer.reader.has_arrived() || viewer.reader.is_between();
         self.drive_on(plays);
 
         // The user has already read the stop at which the story was paused.
@@ -344,7 +348,7 @@ impl Playback {
             viewer.autoplay = Autoplay::Off;
         }
         let continues_by_itself = viewer.autoplay != Autoplay::Off && !reader.has_open_question();
-        let moves = !reader.has_arrived() || continues_by_itself;
+        let moves = !(reader.has_arrived() || reader.is_between()) || continues_by_itself;
         self.halts.shown = reader.question().map(Halt::Asked);
 
         viewer.needs_catch_up = true;

@@ -14,10 +14,12 @@ use raft_sim_scenario::{Change, text};
 const RANGE_SIGNS: [&str; 5] = ["..", "to", "到", "–", "-"];
 
 /// The spellings of each unit of time, with its microseconds.
-const TIME_UNITS: [(&[&str], u64); 3] = [
+const TIME_UNITS: [(&[&str], u64); 5] = [
     (&["us", "µs", "μs", "usec"], 1),
     (&["ms", "msec", "millisecond", "milliseconds"], 1_000),
     (&["s", "sec", "secs", "second", "seconds"], 1_000_000),
+    (&["min", "mins", "minute", "minutes"], 60_000_000),
+    (&["h", "hour", "hours"], 3_600_000_000),
 ];
 
 /// The units of a rate, with their number per byte. `b/s` is missing, because people write it for both.

@@ -261,5 +261,7 @@ fn with_last_entry(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], replies: &
 
 /// Returns true if the reader knows how logs are compared, and has the time to read it.
 fn names_positions(sheet: &Sheet<'_>) -> bool {
-    !sheet.is_busy() && sheet.moment.parts.has(RaftPart::Names) && sheet.moment.has_matching_logs()
+    !sheet.is_busy()
+        && [RaftPart::Names, RaftPart::EntryTerms].iter().all(|part| sheet.moment.parts.has(*part))
+        && sheet.moment.has_matching_logs()
 }
