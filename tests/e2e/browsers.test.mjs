@@ -14,7 +14,6 @@ import { writeOneFile } from "./lib/one-file.mjs";
 import { command, leader, state, until } from "./lib/play.mjs";
 import { poll, readUntil } from "./lib/poll.mjs";
 import { DRAFT, servePage, serveSite, STRICT_POLICY } from "./lib/server.mjs";
-import { endOfDoubleTap } from "./lib/tap.mjs";
 
 const PATIENCE = 60_000;
 
@@ -74,12 +73,9 @@ test("start: the cluster runs and elects a leader", async () => {
 
 test("play: the run pauses and continues", async () => {
   await click("Pause");
-  // WebKit counts the clicks of its driver as those of a user, and the page ignores Play as half of a double click.
-  await endOfDoubleTap(Date.now());
   const { t } = await until(page, "paused", ({ playing }) => !playing, PATIENCE);
   await click("Play");
   await until(page, "time goes on", (now) => now.t > t, PATIENCE);
-  await endOfDoubleTap(Date.now());
   await click("Pause");
 });
 

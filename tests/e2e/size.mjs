@@ -27,6 +27,9 @@ async function inspect(page) {
  */
 const OF_LINK = 1_000_000;
 
+/** The limit of an embed with the charts of a load, which come in a chunk of their own. */
+const OF_CHART = 1_300_000;
+
 // An embed is measured on another site, in the code that the Share dialog writes for it.
 const browser = await launch();
 const author = await servePage({ prefix: "/" });
@@ -36,6 +39,10 @@ const component = await embedCode(shared.page, "Component");
 await shared.close();
 await author.close();
 
+const LOAD = encodeURIComponent("raft 1\nset load 100/s\nat 1s crash leader\nat 3s mark End\n");
+const chartOf = (options) => iframeOf(author.url(`?embed=1&${options}#text=${LOAD}&at=3s`));
+const showCharts = (page) => page.frameLocator("iframe").locator(".load-charts").waitFor({ timeout: 60_000 });
+
 const WAYS = [
   { name: "the home page", limit: OF_LINK, act: (page) => hurried(page, "frames", 20) },
   { name: "a share link", limit: OF_LINK, hash: SHARE_LINK, act: read },
@@ -44,6 +51,8 @@ const WAYS = [
   { name: "the same, played on in the sandbox", hash: `#demo=${demo}`, act: play(demo) },
   { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
   { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
+  { name: "an inline chart", limit: OF_CHART, snippet: chartOf("view=charts&inline=1"), act: showCharts },
+  { name: "an embed with a chart and a slider", limit: OF_CHART, snippet: chartOf("charts=1&settings=load"), act: showCharts },
   { name: "an embedded trial", snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
   { name: "the longest lesson", hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", hash: "#demo=two-leaders", act: play("two-leaders") },

@@ -107,6 +107,27 @@ fn any_document_reads_back() {
     }
 }
 
+#[test]
+fn show_alone_makes_a_story_with_the_stops_of_the_lesson_that_it_was() {
+    let text =
+        "raft 1\nshow roles logs\nat 5ms stop One.\nat 5ms note Two.\nat 9ms stop Three.\nask \"Safe?\" Yes (No)\n";
+    let story = check_reads_back(text).scenario().expect("a story").scenario;
+    assert_eq!(story.labels.show, Some(vec!["roles", "logs"]));
+
+    // A course reads the same text as a chapter.
+    let chapter = raft_sim_classroom::lesson::LessonScript::read(text).expect("a chapter");
+    let of_chapter = chapter.stops().iter().map(|stop| (stop.text.clone(), stop.question.clone()));
+    let stops = raft_sim::explain::storyboard::stops_in(&story);
+    assert!(stops.into_iter().map(|stop| (stop.texts.concat(), stop.question)).eq(of_chapter));
+    assert_eq!(chapter.stops().len(), 3);
+
+    let lesson = check_reads_back(&text.replace("show", "name S1 Ada\nonly 1 show"));
+    assert_eq!(
+        (lesson.kind(), lesson.first_run().scenario.labels.name(raft_core::ServerId(1))),
+        (DocumentKind::Lesson, "Ada".into())
+    );
+}
+
 /// Returns a text that begins like something else: a comparison, a quotation, a comment or a statement.
 fn any_misleading_text(chance: &mut Chance) -> String {
     const STARTS: [&str; 30] = [
@@ -234,12 +255,8 @@ fn each_mistake_is_reported_once_at_its_written_place() {
         (LESSON, "crash", "crsh", "9:16: unknown action \"crsh\"; did you mean \"crash\"?"),
         (LESSON, "crash S1", "press Go", "9:16: \"press\" is unexpected here: write \"press\" on the next line"),
         (LESSON, "show roles logs", "hint Go.", "5:1: expected the line \"level NAME\""),
-        (
-            LESSON,
-            "show roles logs",
-            "name S1 Alice\nshow roles",
-            "5:1: expected no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson",
-        ),
+        (LESSON, "show roles logs", "drawn", "5:1: expected no \"drawn\" or \"supplied\" in a lesson"),
+        (LEVEL, "guide", "show roles\nguide", "8:1: expected no statement about stops or parts in a level"),
         (LEVEL, "guide", "giude", "8:1: unknown statement \"giude\"; did you mean \"guide\"?"),
         (LEVEL, "timeout S1", "timeout S9", "8:15: there is no server \"S9\""),
     ] {

@@ -32,7 +32,7 @@ pub use clocks::{PATTERN, shiviz};
 pub use excerpt::Until;
 pub use excerpt::{Excerpt, ExcerptReplay, MOST_RECORDS};
 pub use figure::{figure, figure_route, stop_caption};
-pub use inline::{INLINE_CONTROLS, InlineStory};
+pub use inline::InlineStory;
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
 pub use one_file::page_with_run;

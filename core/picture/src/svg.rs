@@ -9,6 +9,7 @@ mod animation;
 mod caption;
 mod flights;
 mod stylesheet;
+mod poster;
 
 use alloc::format;
 use alloc::string::String;
@@ -21,6 +22,7 @@ pub use caption::{caption_elements, caption_height};
 pub use export_size::roomy_rows;
 pub(crate) use file::{document, elements_of};
 pub use file::{elements, escaped, size};
+pub use poster::{INLINE_CONTROLS, poster, seating_on_phone};
 
 /// The attributes of the element around all marks, which these inherit.
 pub const INHERITED: [(&str, &str); 4] =
@@ -189,7 +191,7 @@ pub fn all_light() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns CSS rules that turn the light colours of a file's elements into those of the dark theme.
-pub fn dark_rules() -> String {
+fn dark_rules() -> String {
     let rules = |(_, light, dark)| format!("[fill='{light}']{{fill:{dark}}}[stroke='{light}']{{stroke:{dark}}}");
     distinct_colours().map(values).map(rules).collect()
 }

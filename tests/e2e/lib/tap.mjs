@@ -13,8 +13,7 @@ const SPOTS = [0.5, 0.25, 0.75];
 const lastTapOfPage = new WeakMap();
 
 /** Waits until a tap or a click no longer pairs with one of this time. */
-export const endOfDoubleTap = (at) =>
-  poll("the end of the double tap", async () => Date.now() > at + DOUBLE_TAP.millis);
+const endOfDoubleTap = (at) => poll("the end of the double tap", async () => Date.now() > at + DOUBLE_TAP.millis);
 
 /** Taps a control away from the last tap. If it is too small for that, this waits until the double tap is over. */
 export async function tapOnce(control) {

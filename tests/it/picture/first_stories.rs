@@ -1,6 +1,7 @@
 //! A newcomer can read the first stories without their captions: nothing seems lost, safe or connected that is not.
 
 use raft_core::{ServerId, Time};
+use raft_sim::scenario::labels::NO_LABELS;
 use raft_sim::scenario::parse;
 use raft_sim::world::network::Place;
 use raft_sim_picture::geometry::point;
@@ -163,7 +164,11 @@ fn a_single_rail_is_named_after_what_it_counts() {
     for (pre_vote, milliseconds, title) in [("off", 5, "votes"), ("on", 5, "pre-votes"), ("off", 105, "copies")] {
         let run = played(&format!("set pre-vote {pre_vote}\nat 0ms timeout S1\nat 100ms write x=1"), milliseconds);
         let mut moment = run.moment();
-        moment.show_mechanisms(run.world(), &run.records, MechanismSet::named(&["voters"]));
+        moment.show_mechanisms(
+            run.world(),
+            &run.records,
+            MechanismSet::named(&NO_LABELS.showing(Some(vec!["voters"]))),
+        );
         let drawn = picture(&moment, &View::new(DESKTOP.0, DESKTOP.1, Arrangement::Rows));
         assert_eq!(words(&drawn, "rail-title"), [title]);
     }

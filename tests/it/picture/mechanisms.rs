@@ -8,6 +8,7 @@ use raft_sim::explain::storyboard::Walk;
 use raft_sim::explore::Chance;
 use raft_sim::programs::{Answer, Fault, Input, InputContext, Programs, Report, play};
 use raft_sim::scenario::document::PICTURE_MECHANISMS;
+use raft_sim::scenario::labels::NO_LABELS;
 use raft_sim::scenario::parse;
 use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
@@ -72,7 +73,11 @@ fn each_mechanism_agrees_with_the_simulation_and_covers_nothing() {
             let words: Vec<_> =
                 PICTURE_MECHANISMS.into_iter().map(|(word, _)| word).filter(|_| !chance.once_in(3)).collect();
             let mut moment = played.moment();
-            moment.show_mechanisms(played.world(), &played.records, MechanismSet::named(&words));
+            moment.show_mechanisms(
+                played.world(),
+                &played.records,
+                MechanismSet::named(&NO_LABELS.showing(Some(words.clone()))),
+            );
             check(&mut findings, &mut chance, &format!("seed {seed}"), &moment, played.world(), &played.records);
         });
     }
@@ -386,7 +391,7 @@ fn a_refused_vote_is_no_longer_shown_once_the_voter_follows_the_winner() {
         let mut walk = walk(&format!("{election}{step}"));
         let records: Vec<Record> = walk.by_ref().flat_map(|step| step.records).collect();
         let mut moment = walk.moment();
-        moment.show_mechanisms(walk.world(), &records, MechanismSet::named(&["votes"]));
+        moment.show_mechanisms(walk.world(), &records, MechanismSet::named(&NO_LABELS.showing(Some(vec!["votes"]))));
         assert_eq!(format!("{moment:?}").contains("already voted S1"), is_shown);
     }
 }

@@ -115,6 +115,11 @@ fn check_terms(findings: &mut Findings, stop: &ShownStop<'_>, drawn: &Picture) {
     }
     for (at, entry) in entries(drawn) {
         let read = reading::term_of_entry(drawn, entry);
+        // In a low row without room for both, the value outlasts the term.
+        let face = reading::area(reading::face(entry));
+        if read.is_none() && reading::text(entry, "cmd").is_some() && face.height() < 34.0 && face.width() < 64.0 {
+            continue;
+        }
         let number = read.map(|words| words.trim_start_matches(|letter: char| !letter.is_ascii_digit()));
         findings.check("a reader finds the term of an entry", number == Some(&at.term.0.to_string()), &(at, read));
         let is_inside = reading::text(entry, "num").is_some();

@@ -46,6 +46,12 @@ fn random_words(chance: &mut Chance) -> Vec<&'static str> {
     words
 }
 
+/// Returns a random story that does not insist on messages, which `show` could hide.
+fn random_story(seed: u64) -> String {
+    let text = random_stories::text(seed);
+    text.split_inclusive('\n').filter(|line| !line.starts_with("point messages")).collect()
+}
+
 fn with_show(story: &str, words: &[&str]) -> String {
     story.replacen('\n', &format!("\nshow {}\n", words.join(" ")), 1)
 }
@@ -97,7 +103,7 @@ fn a_random_story_shows_the_named_parts_and_no_others() {
     let mut findings = Findings::default();
     for seed in 0..effort::runs(300) {
         let shown = random_words(&mut Chance::new(seed));
-        let plain = random_stories::text(seed);
+        let plain = random_story(seed);
         let story = with_show(&plain, &shown);
 
         visit_story("story", &story, &mut |stop| {
@@ -127,7 +133,7 @@ fn a_random_story_shows_the_named_parts_and_no_others() {
 fn a_clients_card_keeps_its_place_from_stop_to_stop() {
     let mut findings = Findings::default();
     for seed in 0..effort::runs(300) {
-        let plain = random_stories::text(seed);
+        let plain = random_story(seed);
         let story = if seed % 2 == 0 { plain } else { with_show(&plain, &["roles", "logs"]) };
         let mut first_places = BTreeMap::new();
 

@@ -1,6 +1,7 @@
 //! A sandbox in which each side of a partition adds a server, so that the sides disagree about the voters.
 
 use raft_core::Time;
+use raft_sim::scenario::labels::NO_LABELS;
 use raft_sim::scenario::parse;
 use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::mentions::stressed;
@@ -46,7 +47,11 @@ fn draw(time: Time, (width, height): (f64, f64), caption: &str) -> Picture {
     let mut played = Played::new(parse(RUN).unwrap().scenario);
     played.advance(time);
     let mut moment = played.moment();
-    moment.show_mechanisms(played.world(), &played.records, MechanismSet::named(&["voters", "votes"]));
+    moment.show_mechanisms(
+        played.world(),
+        &played.records,
+        MechanismSet::named(&NO_LABELS.showing(Some(vec!["voters", "votes"]))),
+    );
 
     let mentions = stressed(caption);
     let mut view = View::new(width, height, Arrangement::Rows);

@@ -220,7 +220,7 @@ fn Clock(player: Player) -> impl IntoView {
 
     view! {
         <div class="compare-time">
-            <button class="primary" on:click=move |_| player.toggle()>
+            <button class="primary" data-command="play" on:click=move |_| player.toggle()>
                 {move || t(if player.is_playing.get() { texts::PAUSE } else { texts::PLAY })}
             </button>
             <select

@@ -145,7 +145,7 @@ fn TimeTicks(span: Memo<Time>) -> impl IntoView {
         view! {
             <span style:left=move || {
                 tenths(percent(at(), span.get())) + "%"
-            }>{move || if number == 0 { "0".into() } else { common::tick(at(), step.get()) }}</span>
+            }>{move || verbatim(if number == 0 { "0".into() } else { common::tick(at(), step.get()) })}</span>
         }
     };
 

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use raft_sim_engine::world::World;
-use raft_sim_explain::export::{Excerpt, INLINE_CONTROLS, Until};
+use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::stop::{StopPicture, Surface};
+use raft_sim_picture::svg::INLINE_CONTROLS;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;

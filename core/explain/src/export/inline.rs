@@ -1,14 +1,13 @@
 //! A story as an inline embed: the height that suits it, and the picture that stands in its place until it has loaded.
 
-use alloc::format;
 use alloc::string::String;
 use alloc::sync::Arc;
 
+use raft_sim_picture::Arrangement;
 use raft_sim_picture::description::in_words;
 use raft_sim_picture::extent::Extent;
-use raft_sim_picture::marks::Colour;
 use raft_sim_picture::stop::{StopPicture, Surface};
-use raft_sim_picture::{Arrangement, Moment, Seating, View, picture, svg};
+use raft_sim_picture::svg::{INLINE_CONTROLS, poster, seating_on_phone};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
@@ -16,17 +15,8 @@ use super::excerpt::title_of;
 use super::stop_caption;
 use crate::storyboard::Walk;
 
-/// The height of an inline embed's row of controls. `styles/inline.css` has the same value.
-pub const INLINE_CONTROLS: i32 = 32;
-
-/// The width of a column of text on a phone, where the rows need the most height.
-const PHONE_WIDTH: f64 = 358.0;
-
-/// The widths at which a poster has a picture, each with the least width of the page's column that shows it.
-const POSTER_WIDTHS: [(f64, u16); 3] = [(PHONE_WIDTH, 0), (520.0, 480), (700.0, 640)];
-
 /// A height in which no rows fit, so that a picture grows to the least that it needs.
-const TOO_LOW: f64 = 100.0;
+const TOO_LOW: i32 = 130;
 
 /// The further height that gives tight rows their terms and their legend.
 const SPARE_HEIGHT: i32 = 80;
@@ -87,7 +77,7 @@ impl InlineStory {
         self.final_index = self.final_index.max(stop.final_index);
 
         let moment = self.end.moment();
-        let seating = Seating::of(&moment, &stop.view(&moment, Surface::Embed, (PHONE_WIDTH, TOO_LOW)));
+        let seating = seating_on_phone(&moment, &stop, TOO_LOW);
         self.tight_height = self.tight_height.max(seating.height as i32);
     }
 
@@ -111,8 +101,7 @@ impl InlineStory {
         let moment = self.end.moment();
         let stop = self.stop_picture(&self.end);
         let mut heights = (usual..=usual + MAX_HEIGHT_FOR_ROLES).step_by(HEIGHT_STEP);
-        let has_roles =
-            |height: &i32| Seating::of(&moment, &view(&stop, &moment, PHONE_WIDTH, *height)).has_role_words();
+        let has_roles = |height: &i32| seating_on_phone(&moment, &stop, *height).has_role_words();
         heights.find(has_roles).unwrap_or(usual)
     }
 
@@ -129,44 +118,8 @@ impl InlineStory {
         let say = |text: Text| (self.translate)(position.story().labels.named(text));
         let caption = position.present_stop().map(stop_caption).map(|text| (self.translate)(text)).unwrap_or_default();
 
-        let mut style = format!(".island{{fill:none}}@media(prefers-color-scheme:dark){{{}}}", svg::dark_rules());
-        let mut pictures = String::new();
-        for (number, (width, from_width)) in POSTER_WIDTHS.into_iter().enumerate() {
-            // Rows without room make the picture higher, and its `viewBox` shrinks it again.
-            let mut view = view(&stop, &moment, width, height);
-            let room = view.height;
-            let scale = Seating::of(&moment, &view).height / room;
-            (view.width, view.height) = (width * scale, room * scale);
-            let drawn = picture(&moment, &view);
-            let (drawn_width, drawn_height) = svg::size(&drawn);
-
-            let shown = if number == 0 { "" } else { " display=\"none\"" };
-            pictures += &format!(
-                "<svg id=\"w{number}\"{shown} viewBox=\"0 0 {drawn_width} {drawn_height}\" height=\"{room}\">\n{}</svg>\n",
-                svg::elements(&drawn)
-            );
-
-            if let Some(before) = number.checked_sub(1) {
-                style += &format!(
-                    "@media(min-width:{from_width}px){{#w{before}{{display:none}}#w{number}{{display:inline}}}}"
-                );
-            }
-        }
-
-        let title = svg::escaped(&(self.translate)(String::from(title_of(position.story())).into()));
-        let description = svg::escaped(&[caption, say(Text::sentences(in_words(&moment)))].join(" "));
-        format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"100%\" height=\"{height}\" role=\"img\" \
-             font-family=\"system-ui, sans-serif\">\n<title>{title}</title>\n<desc>{description}</desc>\n\
-             <style>{style}</style>\n<rect width=\"100%\" height=\"100%\" fill=\"{}\"/>\n{pictures}</svg>\n",
-            svg::light(Colour::Card)
-        )
+        let title = (self.translate)(String::from(title_of(position.story())).into());
+        let description = [caption, say(Text::sentences(in_words(&moment)))].join(" ");
+        poster(&moment, &stop, height, &title, &description)
     }
-}
-
-/// Returns the view of an embed's picture, above its controls.
-fn view<'s>(stop: &'s StopPicture<'_>, moment: &Moment<'_>, width: f64, height: i32) -> View<'s> {
-    let mut view = stop.view(moment, Surface::Embed, (width, f64::from(height - INLINE_CONTROLS)));
-    view.is_phone = width <= PHONE_WIDTH;
-    view
 }

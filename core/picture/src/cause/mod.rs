@@ -160,6 +160,7 @@ impl<'a> Moment<'a> {
         let message = *self.figure_arrows().first()?;
         let request = crate::text::request(message.kind);
         let name = match (message.is_reply(), message.agrees) {
+            _ if !self.parts.has(crate::moment::RaftPart::Names) => crate::parts::name_of_message(message, self.parts),
             (false, _) => crate::parts::name_of_message(message, self.parts),
             (true, Some(true)) => text!("{request} replies that say yes", request),
             (true, Some(false)) => text!("{request} replies that say no", request),

@@ -425,9 +425,9 @@ impl<'s> Space<'s> {
         for length in (1..=self.wanted.len()).rev() {
             let (others, last) = (&self.wanted[..length - 1], self.wanted[length - 1]);
             let Some(demand) = self.named.demand(moment, &self.wanted[..length]) else { continue };
-            let demand = if self.drops_terms { demand.without_term() } else { demand };
-            if fits(&demand) {
-                return Some(demand);
+            let with_content = if self.drops_terms { demand.without_term() } else { demand };
+            if fits(&with_content) {
+                return Some(with_content);
             }
 
             // Entries that are named by their indexes give up their contents before one of them folds.

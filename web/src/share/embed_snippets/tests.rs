@@ -22,6 +22,8 @@ fn run(title: &str, has_logs: bool) -> Run {
         is_slide: false,
         picture: None,
         dashboard: Dashboard::default(),
+        is_chart_figure: false,
+        poster: None,
         inline: None,
         stop: None,
         id: String::new(),

@@ -23,7 +23,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "inline",
         "`1`",
-        "only a story's picture and one row of controls, on your page's background. It has no effect if `view` has `logs` or `events`",
+        "only the picture of a story or a lesson with one row of controls, or with `view=charts` only the charts, on your page's background. It has no effect if `view` has `logs` or `events`",
         "off",
     ],
     &["slide", "`1`", "16:9 with large type, for a slide", "off"],
@@ -42,7 +42,12 @@ pub const OPTIONS: &[Row] = &[
         "off",
     ],
     &["like", "`raftscope`", "autoplay, with the parts, menus, keys and speed of RaftScope", "off"],
-    &["caption", "`1`, `0`", "the caption under the picture", "a caption, except with `inline`, `exam` and `like`"],
+    &[
+        "caption",
+        "`1`, `0`",
+        "the caption under the picture, and the line that names a bug",
+        "a caption, except with `inline`, `exam` and `like`",
+    ],
     &[
         "poster",
         "`0`",
@@ -65,6 +70,7 @@ pub const VIEW: &[Row] = &[
     &["events", "the event list and the Inspect tab"],
     &["time", "the [sequence diagram](embed.md#diagrams)"],
     &["roles", "the [diagram of the roles](embed.md#diagrams). `all` leaves it out, unless you write `all,roles`"],
+    &["charts", "the charts of a load, as with `charts=1`. `all` leaves them out"],
 ];
 
 /// The ways to name the run: attribute of `<raft-playground>`, value, form in the address of an iframe.
@@ -92,7 +98,7 @@ pub const OURS: &[Row] = &[
     &[
         "height",
         "pixels, or `css` if your style sheet sets the height",
-        "fixed height. The default follows the content; an inline embed has a fixed one, from 320 to 520 px",
+        "fixed height. The default follows the content; an inline embed has a fixed one, from 300 to 520 px; with [a picture inside](embed.md#a-picture-before-the-download), it is that of the picture",
     ],
     &["picture", "URL of a picture", "a placeholder; the embed loads when the reader clicks it"],
     &["clicker", "`1`", "the keys and arrows of reveal.js step through the stops"],
@@ -122,7 +128,12 @@ pub const COMMANDS: &[Row] = &[
         "moves by `n` events, and returns how many it moved",
         "`step(n)`",
     ],
-    &["seek", "`t`: microseconds", "goes to that time", "`seek(t)`"],
+    &[
+        "seek",
+        "`t`: microseconds",
+        "goes to that time. An inline story stays inline and goes no further than its end; an inline lesson goes to its last stop up to that time",
+        "`seek(t)`",
+    ],
     &["speed", "`value`: simulated seconds per second, 0.001 to 100", "sets the speed", ""],
     &["theme", "`value`: `light` or `dark`", "changes the colours without a restart", ""],
     &["get-state", "", "returns the state", "`state()`"],
@@ -136,7 +147,7 @@ pub const MESSAGES: &[Row] = &[
     &[
         "current-stop",
         "`stop`: a number (0 at the beginning) or `end`, and `stops`: their count",
-        "when the viewer opens or starts moving to a stop. Both fields are `null` once the reader leaves the viewer",
+        "when the viewer or a lesson opens or starts moving to a stop. Both fields are `null` once the reader leaves the viewer",
     ],
     &["event", "`t`, `text`", "at each line of the event list"],
     &["resize", "`height`: pixels", "when the height of the content changes"],
