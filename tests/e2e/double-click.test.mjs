@@ -30,7 +30,10 @@ async function doubleClick(page, control) {
 
 /** The labels that stand for one command. */
 const commandOf = (label) =>
-  label.replace(/^Write x=\d+$/, "Write").replace(/^(Start →|Next →|Continue|Skip the motion)$/, "Next");
+  label
+    .replace(/^Write x=\d+$/, "Write")
+    .replace(/^(Start →|Next →|Continue|Skip the motion)$/, "Next")
+    .replace(/^.?\s*(Play|Play all|Pause)$/, "Play");
 
 const SCREENS = {
   "the home page": ["", [/^Write x/, /^Play|^Pause/, /^Help/]],

@@ -94,8 +94,11 @@ test("an author chooses the parts with boxes, in the story editor and on the whi
   const drawn = "raft 1\nservers 3\ndrawn\nset network manual\nat 0ms timeout S1\nat 0ms stop S1 asks.\n";
   for (const hash of [`${fragmentOf(drawn)}&in=board`, `${fragmentOf("raft 1\nat 1s stop Look.\n")}&at=1s&in=tools`]) {
     const page = await openPage(t, { hash });
-    if (hash.endsWith("tools")) await button(page, /^(Make a|Edit the) story/).click();
-    await button(page, "Parts").click();
+    const openParts = async () => {
+      if (hash.endsWith("tools")) await button(page, /^(Make a|Edit the) story/).click();
+      await button(page, "Parts").click();
+    };
+    await openParts();
     const terms = page.getByRole("checkbox", { name: "Terms and votes" });
     await terms.uncheck();
     await page.locator(".picture .term").first().waitFor({ state: "detached" });
@@ -103,7 +106,7 @@ test("an author chooses the parts with boxes, in the story editor and on the whi
 
     await settled(page);
     await page.reload();
-    await button(page, "Parts").click();
+    await openParts();
     assert.equal(await terms.isChecked(), false);
     await button(page, "Show everything").click();
     await page.locator(".picture .term").first().waitFor();

@@ -149,7 +149,7 @@ test("overwritten writes are marked as lost, and the new leader's commits count"
   const text = `raft 1\nservers 3\nset load 100/s\n${steps}`;
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=4800ms` });
   const charts = page.getByRole("region", { name: "Time" }).getByRole("group", { name: "Writes over time" });
-  await charts.getByText("lost commits").waitFor();
+  await charts.getByText("saved, then lost").waitFor();
   await charts.getByText(/^(9|10)\d committed/).waitFor();
   await page.getByRole("tab", { name: "Metrics" }).click();
   await page.getByRole("button", { name: "Failed writes" }).click();

@@ -71,6 +71,7 @@ const MAIN_FILES: &[&str] = &[
     "saved-backup",
     "saved-newer",
     "saved-released",
+    "second-time",
     "share-link",
     "share-moment",
     "share-one-file",

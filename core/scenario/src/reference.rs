@@ -70,7 +70,8 @@ fn settings() -> String {
         [
             code(setting.name),
             setting.takes.describe(),
-            code(setting.default),
+            // Without its line, the page chooses the speed.
+            if setting.name == "speed" { "automatic".into() } else { code(setting.default) },
             scope.into(),
             with_section(setting.does, setting.section),
         ]

@@ -13,8 +13,16 @@ import { frames } from "./frames.mjs";
  */
 export async function screenFaults(page, { inView } = {}) {
   await frames(page);
-  return page.evaluate(findFaults, inView);
+  return page.evaluate(findFaults, { inView, onlyInView: false });
 }
+
+/**
+ * Returns a sentence for each visible part of a selector that is cut or covered without scrolling, or for their lack.
+ * @param {import("playwright-core").Page | import("playwright-core").Frame} page
+ * @param {string} inView
+ * @returns {Promise<string[]>}
+ */
+export const outOfView = (page, inView) => page.evaluate(findFaults, { inView, onlyInView: true });
 
 /** Runs in each page before it loads, because the body also has the focus if nothing was ever focused. */
 export function watchFocus() {
@@ -29,9 +37,9 @@ export function watchFocus() {
 
 /**
  * Runs in the page.
- * @param {string | undefined} inView
+ * @param {{ inView: string | undefined, onlyInView: boolean }} options
  */
-function findFaults(inView) {
+function findFaults({ inView, onlyInView }) {
   const CONTROLS = "button, a[href], input, select, textarea, summary, [role=slider], [role=tab]";
   const POPUPS =
     ".pop, .menu, .dropdown-sheet, .question:focus-within, .notice, .undo-notice, [role=dialog], [role=tooltip]";
@@ -148,17 +156,17 @@ function findFaults(inView) {
     );
   }
 
-  const faults = overlappingLabels();
+  const faults = onlyInView ? [] : overlappingLabels();
   const report = (element, fault) => fault && faults.push(`${nameOf(element)} ${fault}`);
   const shown = (selector) => [...root.querySelectorAll(selector)].filter(isShown);
-  for (const control of shown(CONTROLS)) report(control, controlFault(control));
+  for (const control of onlyInView ? [] : shown(CONTROLS)) report(control, controlFault(control));
   if (inView) {
     if (shown(inView).length === 0) faults.push(`nothing shows of ${inView}`);
     for (const part of shown(inView)) {
-      for (const point of probes(part)) report(part, obstruction(part, point));
+      for (const point of probes(part)) report(part, obstruction(part, point, ".fault-target"));
     }
   }
-  if (window.lastFocused && document.hasFocus() && document.activeElement === document.body) {
+  if (!onlyInView && window.lastFocused && document.hasFocus() && document.activeElement === document.body) {
     report(window.lastFocused, "has lost the focus to the body");
   }
   return [...new Set(faults)];

@@ -20,13 +20,16 @@ use crate::state::keymap::{self, Command};
 /// The attribute of the element `html` while the screen is blank.
 const BLANK: &str = "data-blank";
 
+/// Its value if the run plays on afterwards.
+const WAS_PLAYING: &str = "playing";
+
 /// Starts to handle the keys.
 pub fn listen(page: Page) {
     intercept("keydown", Box::new(move |event| handle_key(page, event.unchecked_ref())));
     intercept(
         "click",
-        Box::new(|event| {
-            if end_blank_screen() {
+        Box::new(move |event| {
+            if end_blank_screen(page) {
                 swallow(&event);
             }
         }),
@@ -34,7 +37,7 @@ pub fn listen(page: Page) {
 
     react(move || {
         page.layout.track();
-        end_blank_screen();
+        untrack(|| end_blank_screen(page));
     });
 }
 
@@ -46,11 +49,14 @@ fn handle_key(page: Page, event: &KeyboardEvent) {
     }
 
     // As in a slide show, the key that ends a blank screen does nothing else.
-    if end_blank_screen() {
+    if end_blank_screen(page) {
         return swallow(event);
     }
     if asks_for_blank_screen(page, event) {
-        browser::set(&browser::root(), BLANK, "");
+        // The audience must miss nothing, so the run waits. A story or a lesson goes on with the next click.
+        let plays_on = page.playing.get_untracked() && !page.is_in_viewer() && !page.has_lesson();
+        browser::set(&browser::root(), BLANK, if plays_on { WAS_PLAYING } else { "" });
+        page.pause();
         return swallow(event);
     }
 
@@ -76,8 +82,11 @@ fn asks_for_blank_screen(page: Page, event: &KeyboardEvent) -> bool {
 }
 
 /// Shows the page again. Returns false if the screen was not blank.
-fn end_blank_screen() -> bool {
-    let was_blank = browser::root().has_attribute(BLANK);
+fn end_blank_screen(page: Page) -> bool {
+    let blank = browser::root().get_attribute(BLANK);
     browser::set_or_remove(&browser::root(), BLANK, None);
-    was_blank
+    if blank.as_deref() == Some(WAS_PLAYING) {
+        page.play();
+    }
+    blank.is_some()
 }

@@ -9,8 +9,10 @@ use js_sys::Promise;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use raft_core::Time;
+use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Route};
 use raft_sim_engine::timeline::go_to::{Goal, Stop};
+use raft_sim_engine::world::event_log::What;
 use raft_sim_scenario::Action;
 use wasm_bindgen_futures::JsFuture;
 
@@ -52,7 +54,8 @@ pub enum Direction {
     Back,
 }
 
-/// Goes to the next or previous section and pauses there. Before the first section is the start. Returns false if
+/// Goes to the next or previous section and pauses there. Before the first section is the start, or the moment
+/// at which an embed opens. Returns false if
 /// an embed has no such section.
 pub fn go_to_section(page: Page, direction: Direction) -> bool {
     let forward = direction == Direction::Forward;
@@ -65,10 +68,18 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
     page.pause();
 
     let is_last = forward && !has_sections;
-    let is_first = !forward && page.now() == Time::ZERO;
+    let is_first = !forward && page.now() <= opening_view(page).at.unwrap_or_default();
     if page.is_embed && (is_last || is_first) {
         // The slide deck around the embed takes over.
         return false;
+    }
+    if page.is_embed && !forward && !has_mark_since_opening(page) {
+        let View { at, event, .. } = opening_view(page);
+        match event {
+            Some(event) => page.seek_event(event),
+            None => page.seek(at.unwrap_or_default()),
+        }
+        return true;
     }
 
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
@@ -77,6 +88,19 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
     let failing = timeline_text::none_after(what.into(), timeline_text::limit(MAX_SECTION_DISTANCE.0 / 1_000_000));
     start_search(page, goal, MAX_SECTION_DISTANCE, in_vain, Find::Looks { what: what.into(), failing });
     true
+}
+
+/// Returns the moment at which the run has opened. In an embed, that is the teacher's, and its first section.
+fn opening_view(page: Page) -> View {
+    page.with(|model| model.origin.as_ref().map(|origin| origin.route.view).unwrap_or_default())
+}
+
+fn has_mark_since_opening(page: Page) -> bool {
+    let since = opening_view(page).at.unwrap_or_default();
+    page.read(|playback| {
+        let is_between = |at| since < at && at < playback.now();
+        playback.records().iter().any(|record| matches!(record.what, What::Marks(_)) && is_between(record.at))
+    })
 }
 
 /// Goes to the next or previous turning point. After the last one the run plays on, and before the first is the start.

@@ -39,7 +39,9 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
         return;
     }
 
-    if page.command(command) {
+    // A list would take an arrow key for its next choice, even if the run cannot move.
+    let is_on_list = target.is_some_and(|target| browser::closest(&target, "select").is_some());
+    if page.command(command) || (is_on_list && matches!(command, Command::StepForward | Command::StepBack)) {
         event.prevent_default();
     }
 }
@@ -49,6 +51,10 @@ fn is_for_field(target: &Element, command: Command) -> bool {
     match command {
         // A text field has the browser's own undo. A slider or a confirmed value has changed the run instead.
         Command::Undo | Command::Redo => browser::closest(target, TEXT_FIELDS).is_some() && !is_confirmed(target),
+        // A list and a tick box keep the focus after a choice. They have no use for left and right.
+        Command::StepForward | Command::StepBack => {
+            browser::closest(target, "input:not([type=checkbox]), textarea").is_some()
+        }
         _ => browser::closest(target, "input, textarea, select").is_some(),
     }
 }

@@ -2,7 +2,7 @@
 
 use leptos::html;
 use leptos::prelude::*;
-use leptos::web_sys::Event;
+use leptos::web_sys::{Element, Event};
 use raft_core::ServerId;
 use raft_sim_picture::geometry::{Point, Rect, tenths};
 use raft_sim_picture::marks::hue;
@@ -19,7 +19,7 @@ use crate::dom::loading::split_points;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
-use crate::dom::zoom::layout_rect;
+use crate::dom::zoom::{layout_rect, zoom_of};
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::server_fields;
 use crate::text::common;
@@ -114,38 +114,40 @@ fn follow_corner(page: Page, server: Selection, menu: NodeRef<html::Div>) -> RwS
         let Some((width, height)) = size.get() else { return };
 
         // The picture scrolls in its frame, and the menu is outside of that frame.
-        let picture_frame = menu.get_untracked().and_then(|menu| menu.parent_element()?.first_element_child());
-        let scroll_top = picture_frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
-        if let Some(target) = page.area_of(server) {
-            corner.set(free_corner(page, target, width, height, scroll_top).plus(0.0, -scroll_top));
+        let frame = menu.get_untracked().and_then(|menu| menu.parent_element()?.first_element_child());
+        if let Some((frame, target)) = frame.zip(page.area_of(server)) {
+            corner.set(free_corner(page, target, (width + BORDERS, height + BORDERS), &frame));
         }
     });
     corner
 }
 
-/// Returns the best corner for a menu of this size in the visible part of the picture. `target` is in the units of the
-/// picture, and all other lengths are in pixels.
-fn free_corner(page: Page, target: Rect, width: f64, height: f64, scroll_top: f64) -> Point {
-    // An embed has no room under its picture, and the page has it down to its control bar.
-    let room_below = if page.is_embed { 0.0 } else { gap_to_control_bar().unwrap_or(height) };
+/// Returns the best corner for a menu of this size, from the corner of the picture's frame. `target` is in the units of
+/// the picture, and all other lengths are in pixels.
+fn free_corner(page: Page, target: Rect, (width, height): (f64, f64), frame: &Element) -> Point {
+    let scroll = Point { x: 0.0, y: f64::from(frame.scroll_top()) };
+    let room = room_in_window(frame, height).moved(scroll);
 
     page.with(|model| {
         let screen = &model.cluster_screen;
-        let (screen_width, screen_height) = screen.size;
         let scale = screen.scale();
-        let bottom = scroll_top + screen_height + room_below;
-        let room = Rect::new(0.0, scroll_top * scale, screen_width * scale, bottom * scale);
-        let (width, height) = ((width + BORDERS) * scale, (height + BORDERS) * scale);
-
-        let corner = menu_place::nearest_free(&screen.picture.seating, target, room, width, height);
-        Point { x: corner.x / scale, y: corner.y / scale }
+        let room = Rect::new(room.left * scale, room.top * scale, room.right * scale, room.bottom * scale);
+        let corner = menu_place::nearest_free(&screen.picture.seating, target, room, width * scale, height * scale);
+        Point { x: corner.x / scale, y: corner.y / scale - scroll.y }
     })
 }
 
-fn gap_to_control_bar() -> Option<f64> {
-    let bar = layout_rect(&browser::find(".bar")?);
-    let picture = layout_rect(&browser::find(".picture-box")?);
-    Some(bar.top - picture.bottom)
+/// Returns the room for a menu of this height: from the top of the picture down to the control bar, and as much more of
+/// the window as it needs.
+fn room_in_window(frame: &Element, height: f64) -> Rect {
+    let picture = layout_rect(frame);
+    let window_bottom = browser::height() / zoom_of(frame);
+    let bar_top = browser::find(".bar").map_or(window_bottom, |bar| layout_rect(&bar).top);
+    let needed = height + menu_place::MARGIN;
+
+    let top = picture.top.min(window_bottom - needed).max(0.0);
+    let bottom = bar_top.max(top + needed).min(window_bottom);
+    Rect::new(0.0, top - picture.top, picture.width(), bottom - picture.top)
 }
 
 fn handle_key(page: Page, event: &Event) {

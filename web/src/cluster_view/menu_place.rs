@@ -7,7 +7,7 @@ use raft_sim_picture::geometry::{Point, Rect, point};
 const GRID_STEP: usize = 8;
 
 /// The distance of the grid from the left and the upper edge of the room.
-const GRID_MARGIN: u32 = 4;
+pub const MARGIN: f64 = 4.0;
 
 /// The distance below which a menu counts as covering an area.
 const CLEARANCE: f64 = 6.0;
@@ -41,8 +41,8 @@ pub fn nearest_free(seating: &Seating, target: Rect, room: Rect, width: f64, hei
 
 /// Returns the coordinates to try on one axis. A menu that is larger than the room still gets the first one.
 fn grid(from: f64, to: f64) -> impl Iterator<Item = f64> {
-    let first = from as u32 + GRID_MARGIN;
-    let last = to.max(from + f64::from(GRID_MARGIN)) as u32;
+    let first = (from + MARGIN) as i32;
+    let last = first.max(to as i32);
     (first..=last).step_by(GRID_STEP).map(f64::from)
 }
 

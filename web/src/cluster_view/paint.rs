@@ -62,7 +62,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
 
     let columns_before = screen.picture.columns;
     if screen.is_visible() {
-        let fitted = fit_to_screen(&mut view, screen, page, playback, &moment);
+        let fitted = fit_to_screen(&mut view, screen, playback, &moment);
 
         // `motion` links this frame to the previous one and to the coming stop. Only a copy of the view borrows it.
         steer(motion, playback, &view, &|stop| page.adjust_moment(playback, stop));
@@ -90,7 +90,6 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
 fn fit_to_screen(
     view: &mut View<'_>,
     screen: &mut Screen,
-    page: Page,
     playback: &Playback,
     moment: &Moment<'_>,
 ) -> Option<Seating> {
@@ -98,12 +97,12 @@ fn fit_to_screen(
     view.is_phone = screen.is_phone;
     view.is_board = playback.is_board(view.width);
 
-    if shrinks_to_fit(page, playback) {
-        Some(screen.shrink_to_fit(moment, view))
-    } else {
+    // The controls that lie over these pictures would not shrink with them, so they scroll.
+    if playback.level().is_some() || playback.is_by_hand() {
         screen.reset_scale();
-        None
+        return None;
     }
+    Some(screen.shrink_to_fit(moment, view))
 }
 
 /// Updates the signals from which components learn what the picture shows, and where.
@@ -128,21 +127,6 @@ fn publish_layout(page: Page, playback: &Playback, screen: &Screen, moment: &Mom
         server_middles::follow(page);
     }
     page.targets.set_if_new(targets);
-}
-
-/// Returns true if a picture that is too high shrinks. Otherwise, it scrolls.
-fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
-    // The controls that lie over these pictures would not shrink with them.
-    if playback.level().is_some() || playback.is_by_hand() {
-        return false;
-    }
-
-    let has_fixed_area = match page.layout.get_untracked() {
-        Layout::Answer | Layout::Present => true,
-        Layout::Tools => page.embed_options.has(Control::Faults),
-        _ => false,
-    };
-    has_fixed_area || playback.is_lesson() || playback.reader().is_some() || untrack(|| page.card()).is_some()
 }
 
 /// Returns the mentions of the last registered sentence that has any. The viewer does not use them.

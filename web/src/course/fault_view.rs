@@ -24,6 +24,9 @@ const LINK_BAND_WIDTH: f64 = 136.0;
 const OVERHANG: f64 = 28.0;
 /// The distance before the servers at which a band between them starts. It keeps clear of the clients.
 const LEAD: f64 = 80.0;
+/// The width of a band's label, and the distance between the places that it tries.
+const LABEL_WIDTH: f64 = 88.0;
+const LABEL_STEP: f64 = 12.0;
 const SERVER_MARGIN: f64 = 5.0;
 const MESSAGE_MARGIN: f64 = 14.0;
 
@@ -34,11 +37,20 @@ struct Row {
     body: Rect,
 }
 
+/// A fault with its place, in pixels.
+#[derive(Clone, PartialEq)]
+struct Target {
+    fault: PictureFault,
+    area: Rect,
+    /// The right end of its label, if it is a band.
+    label_end: f64,
+}
+
 /// The targets over the picture. The keyboard and screen readers have the button, which does the same.
 #[component]
 pub fn FaultTargets() -> impl IntoView {
     let page = use_page();
-    let target = move |(fault, area): (PictureFault, Rect)| {
+    let target = move |Target { fault, area, label_end }| {
         let kind = match fault {
             PictureFault::Cut(..) => "cut",
             PictureFault::Heal(..) => "heal",
@@ -55,7 +67,7 @@ pub fn FaultTargets() -> impl IntoView {
                 style:height=pixels(area.height())
                 on:click=move |_| advance(page, None)
             >
-                <span>{t(texts::fault(fault))}</span>
+                <span style:right=pixels(area.right - label_end)>{t(texts::fault(fault))}</span>
             </div>
         }
     };
@@ -64,7 +76,7 @@ pub fn FaultTargets() -> impl IntoView {
 }
 
 /// Returns the faults of the stop at which the run waits, each with its area.
-fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
+fn targets(page: Page) -> Vec<Target> {
     let Some(lesson) = page.lesson.get() else { return Vec::new() };
     if page.is_between_stops.get() {
         return Vec::new();
@@ -99,7 +111,22 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
     let scale = page.with(|model| model.cluster_screen.scale());
     let in_pixels =
         |area: Rect| Rect::new(area.left / scale, area.top / scale, area.right / scale, area.bottom / scale);
-    faults.iter().copied().filter_map(|fault| Some((fault, in_pixels(area(fault)?)))).collect()
+    let target =
+        |fault| area(fault).map(in_pixels).map(|area| Target { fault, area, label_end: label_end(page, area) });
+    faults.iter().copied().filter_map(target).collect()
+}
+
+/// Returns the right end of a band's label, in pixels: the rightmost one at which it covers no server and no log.
+fn label_end(page: Page, band: Rect) -> f64 {
+    page.with(|model| {
+        let (seating, scale) = (&model.cluster_screen.picture.seating, model.cluster_screen.scale());
+        let is_free = |end: &f64| {
+            let label = Rect::new((end - LABEL_WIDTH) * scale, band.top * scale, end * scale, band.bottom * scale);
+            !seating.servers.iter().any(|seat| seating.with_words_and_log(seat).overlaps(label.grown(-3.0 * scale)))
+        };
+        let ends = (1..).map(|step| band.right - LABEL_STEP * f64::from(step));
+        ends.take_while(|end| *end > LABEL_WIDTH).find(is_free).unwrap_or(LABEL_WIDTH)
+    })
 }
 
 fn rows_from_top(page: Page) -> Vec<Row> {

@@ -38,6 +38,7 @@ pub fn MotionButton() -> impl IntoView {
     view! {
         <button
             class="story-play"
+            data-command="play"
             aria-label=words
             title=words
             disabled=has_no_motion

@@ -259,7 +259,7 @@ fn failure_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option
     }
     let has_lost = columns.iter().any(|column| column.lost > 0);
     let text = if worst.overwritten > 0 {
-        text!("lost commits")
+        text!("saved, then lost")
     } else if has_lost {
         text!("refused or lost")
     } else {

@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use leptos::prelude::*;
+use leptos::reactive::graph::Observer;
 use raft_core::{ServerId, Time};
 use raft_sim_classroom::whiteboard::has_bare_terms;
 use raft_sim_engine::world::free_client::free_client;
@@ -27,7 +28,10 @@ impl Page {
     /// Returns false for a kind of action that the run's line `allow` rules out, and subscribes to that. Its author can
     /// do anything.
     pub fn offers(&self, fault: Fault) -> bool {
-        self.version.track();
+        // A menu asks once, as it opens.
+        if Observer::get().is_some() {
+            self.version.track();
+        }
         self.read(|playback| {
             *playback.role() == Role::Author || playback.scenario().allow.is_none_or(|budget| budget.left(fault) > 0)
         })

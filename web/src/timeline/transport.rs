@@ -63,6 +63,7 @@ pub fn PlayButton() -> impl IntoView {
         <button
             class="play"
             id="play"
+            data-command="play"
             aria-label=move || t(if page.playing.get() { "Pause" } else { "Play" })
             title=t("Play or pause (Space)")
             on:click=move |_| page.toggle()

@@ -78,7 +78,7 @@ fn TracePosition(desk: TraceDesk) -> impl IntoView {
 
     let play = (desk.peek(Walk::is_recording) == Some(true)).then(|| {
         view! {
-            <button id="trace-play" on:click=move |_| desk.toggle_play()>
+            <button data-command="play" id="trace-play" on:click=move |_| desk.toggle_play()>
                 {move || t(if desk.is_playing.get() { "Pause" } else { "Play" })}
             </button>
         }

@@ -49,7 +49,7 @@ pub fn StoryCaption(#[prop(into)] question: ViewFn) -> impl IntoView {
 
     view! {
         <section class="talk-text" tabindex="0" aria-label=t("What happens")>
-            <div id="story-says" role="status">
+            <div id="story-says" role="status" class:is-revisit=move || page.bookmark.with_some(|it| it.is_revisit)>
                 <Anew view=content />
             </div>
             <TextRoom />

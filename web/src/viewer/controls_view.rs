@@ -197,7 +197,13 @@ fn PlayAllButton() -> impl IntoView {
     };
 
     view! {
-        <button class="story-play" aria-label=words title=words on:click=press>
+        <button
+            class="story-play"
+            data-command=move || (!is_at_end(page)).then_some("play")
+            aria-label=words
+            title=words
+            on:click=press
+        >
             <When holds=move || is_at_end(page)>
                 <i aria-hidden="true">"↺"</i>
             </When>

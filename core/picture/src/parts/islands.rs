@@ -155,6 +155,9 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
     }
 }
 
+/// The gap below which two labels on one line read as one.
+const WORDS_APART: f64 = 28.0;
+
 fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counted) {
     let Sheet { moment, view, seating, .. } = *sheet;
     let Some(first_seat) = island.servers.first().and_then(|id| seating.seat(*id)) else { return };
@@ -184,14 +187,17 @@ fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counte
         (&short, 10.0),
     ];
 
-    for (words, x) in candidates {
-        let label = Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start);
-        if sheet.claim(label.area()) {
-            let group = Group::new(Subject::Majority(first_seat.id), Point::default(), Vec::from([label.into()]));
-            sheet.add(layer, group.into());
-            return;
-        }
-    }
+    let labels = candidates
+        .map(|(words, x)| Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start));
+    let free = || labels.iter().filter(|label| sheet.is_free(label.area()));
+    let stands_apart = |area: Rect| sheet.is_free(Rect { right: area.right + WORDS_APART, ..area });
+    let Some(label) = free().find(|label| stands_apart(label.area())).or_else(|| free().next()).cloned() else {
+        return;
+    };
+
+    sheet.claim(label.area());
+    let group = Group::new(Subject::Majority(first_seat.id), Point::default(), Vec::from([label.into()]));
+    sheet.add(layer, group.into());
 }
 
 /// Returns the y coordinate of an island's size. Beside the count of an entry, it would read as a part of that count.

@@ -124,6 +124,9 @@ impl Headings<'_, '_> {
     }
 }
 
+/// The distance from the pole of a `nextIndex` to the tip of its flag, less the margin of words.
+const FLAG_WIDTH: f64 = 4.0;
+
 /// Returns the marks of a log, whose middle line is at y = 0.
 fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEntries<'_>) -> Vec<Mark> {
     let half = sheet.seating.pitch / 2.0 - 1.0;
@@ -162,8 +165,13 @@ fn signs_after_log(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> 
         None => Some(sheet.view.say(text::NO_LOG)),
         Some(_) => ends_in_fold.then(|| sheet.view.say(text::ends_at(last))),
     };
-    if let Some(words) = words.filter(|words| end + 8.0 + font.width(words) <= grid.right) {
-        let label = Label::new("end", point(end + 8.0, 0.0), words, font, Colour::Soft).anchored(Anchor::Start);
+    // The words start behind the flag of a `nextIndex` that would stand on them.
+    let flag = sheet.moment.mechanisms.next_index(server.id).and_then(|next| edge_before(grid, next));
+    let width = words.as_ref().map_or(0.0, |words| font.width(words));
+    let start =
+        flag.filter(|x| (end - FLAG_WIDTH..end + 8.0 + width).contains(x)).map_or(end, |x| x + FLAG_WIDTH) + 8.0;
+    if let Some(words) = words.filter(|_| start + width <= grid.right) {
+        let label = Label::new("end", point(start, 0.0), words, font, Colour::Soft).anchored(Anchor::Start);
         end = label.area().right;
         signs.push(label.into());
     }

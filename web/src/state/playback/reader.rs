@@ -76,6 +76,8 @@ pub struct Reader {
     guess: Option<Guess>,
     /// The questions that the user has answered or given up, each with its position.
     answered: Vec<(usize, Asked)>,
+    /// True if the user had answered the question of the position before they came here.
+    is_revisit: bool,
     /// Sentences about the latest events of the animation, oldest first.
     news: Vec<Text>,
     cover: CoverState,
@@ -92,6 +94,8 @@ pub struct Bookmark {
     pub revealed: usize,
     /// True if no position comes before it.
     pub is_first: bool,
+    /// True if the user has come back to a question that they have answered.
+    pub is_revisit: bool,
     /// True if the picture shows the position.
     pub has_arrived: bool,
     /// The reason why the story ends, if the picture shows its end.
@@ -117,6 +121,7 @@ impl Reader {
             is_inline: false,
             guess: None,
             answered: Vec::new(),
+            is_revisit: false,
             news: Vec::new(),
             cover: CoverState::default(),
         };
@@ -151,6 +156,7 @@ impl Reader {
             stop: self.position.min(stop_count),
             revealed: open_question.map_or(stops.len(), |index| index + 1),
             is_first: self.position <= self.first_position(),
+            is_revisit: self.is_revisit,
             has_arrived: self.has_arrived(),
             ending: if self.is_at_end() { self.outline.ending } else { None },
             is_outlined: self.is_outlined(),
@@ -297,6 +303,16 @@ impl Reader {
         self.jump_to(self.position);
     }
 
+    /// Returns to the beginning, from where each question is asked anew.
+    pub(super) fn begin_again(&mut self) {
+        if !self.is_inline {
+            self.passed = 0;
+        }
+        self.guess = None;
+        self.answered.clear();
+        self.jump_to(0);
+    }
+
     /// Counts the present question as done, and keeps the answer for a user who comes back to it.
     pub(super) fn pass(&mut self, asked: &Asked) {
         self.passed = self.passed.max(self.position);
@@ -406,6 +422,7 @@ impl Reader {
         self.position = position.max(self.first_position());
         // The questions before the position count as skipped.
         self.passed = self.passed.max(self.position.saturating_sub(1));
+        self.is_revisit = self.answered.iter().any(|(position, _)| *position == self.position);
         self.phase = phase;
         self.news.clear();
         self.depart();

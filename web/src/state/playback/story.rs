@@ -33,7 +33,7 @@ pub enum StoryCommand {
     Next,
     /// Go to the position before.
     Back,
-    /// Go to a position.
+    /// Go to a position. At the beginning, the answers are forgotten.
     To(usize),
     /// Go to a position, and show the way from the stop before it, if there is one. On that way, skip the rest.
     PlayTo(usize),
@@ -225,6 +225,7 @@ impl Playback {
             StoryCommand::PlayTo(position) if reader.is_on_way_to(position) => reader.jump_to(position),
             // The way to the first stop only prepares the story, and would first take its picture away.
             StoryCommand::PlayTo(position @ 2..) if *animates => reader.animate_to(position),
+            StoryCommand::To(0) => reader.begin_again(),
             StoryCommand::To(position) | StoryCommand::PlayTo(position) => reader.jump_to(position),
             StoryCommand::Seek(time) => reader.seek(time),
             // The motion is all that this command asks for, so it also plays if motion is reduced.

@@ -169,7 +169,8 @@ fn the_link_the_embed_and_the_slides_have_the_stops_of_the_editor() {
         assert_eq!(read, author.captions, "the link, {context}");
 
         let choice = InlineChoice { has_logs: false, has_captions: true, is_diagram: false };
-        let embedded = InlineEmbed::of(&story, choice, 100_000, String::from).stops;
+        let embedded =
+            InlineEmbed::of(&InlineEmbed::measure(&story, choice, 100_000, String::from), choice, String::from).stops;
         assert_eq!(
             Vec::from_iter(embedded.into_iter().map(|stop| stop.caption)),
             author.captions,
