@@ -107,10 +107,16 @@ const JOURNEYS = {
   ],
   whiteboard: [
     { hash: "#board", wait: ".setup-row >> nth=0" },
-    ".setup-row:first-of-type button",
-    [press(/^Go to the moves/), ".board-row:first-of-type button"],
+    ".setup-rows > :first-child button",
+    [press(/^Go to the moves/), "#board-row-1 button"],
     [press("Time out: S1"), ".pile"],
     [click(".pile"), ".message-moves .first"],
+  ],
+  "whiteboard, with Figure 7": [
+    { hash: "#board=figure-7" },
+    "#board-row-1 button",
+    [press(/^Heartbeat/), "#board-row-2 .pile"],
+    [click(".pile"), ".card-fields dt, .message-moves .first"],
   ],
   dialogs: [
     { hash: "#demo=figure-8&stop=4" },

@@ -47,6 +47,7 @@ test("Back shows a question's caption with its verdict, and Again asks anew", as
 test("on a slide, Page Up returns to the teacher's moment, and no further", async (t) => {
   const query = "?embed=1&slide=1&clicker=1&controls=sandbox&poster=0";
   const page = await openPage(t, { query, hash: "#tools&at=1s" });
+  await button(page, "Crash leader").click();
   await play(page);
   await until(page, "the run goes on", (now) => now.t > 1_020_000);
   for (const _ of ["first", "second"]) {

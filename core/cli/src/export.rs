@@ -13,6 +13,7 @@ use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, InlineStory, MOST_FRAMES, Reel, Until};
 use raft_sim_explain::storyboard::{Storyboard, stops_in};
+use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::{Protocol, Scenario};
 use raft_sim_traces as foreign_traces;
 
@@ -146,7 +147,9 @@ impl Export {
             return Ok(ExitCode::SUCCESS);
         }
 
-        let loaded = Loaded::of_any(&open)?;
+        let is_poster = format == Format::Svg && matches!(self.view, SvgView::Embed);
+        let is_lesson = open.document.kind() == DocumentKind::Lesson;
+        let loaded = if is_poster && is_lesson { self.stop_of_lesson(&open)? } else { Loaded::of_any(&open)? };
         let story = &loaded.story;
         let chosen_end = loaded.until(self.to);
         let until = chosen_end.unwrap_or(Until::End);
@@ -188,11 +191,15 @@ impl Export {
             }
             Format::Report => export::report(story, until, MAX_EVENTS, "en", String::from),
             Format::Figure => self.figure(story)?,
-            Format::Svg if matches!(self.view, SvgView::Embed) => {
-                let first = if self.stops.is_empty() { chosen_end } else { Some(self.single_stop(story)?) };
+            Format::Svg if is_poster => {
+                let first = if self.stops.is_empty() || is_lesson {
+                    chosen_end
+                } else {
+                    Some(Until::Stop(self.chosen_stop(&stops_in(story))?.line))
+                };
                 let excerpt =
                     self.checked(Excerpt::of_story(story, None, first.unwrap_or(Until::FirstStop), MAX_EVENTS), None)?;
-                self.linked(self.svg(&excerpt), excerpt.picture_route())?
+                self.linked(poster(&excerpt, is_lesson), excerpt.picture_route())?
             }
             Format::Svg => {
                 let excerpt = story_excerpt()?;
@@ -252,15 +259,24 @@ impl Export {
         self.linked(export::figure(&board, &stops, String::from), export::figure_route(&stops))
     }
 
-    fn single_stop(&self, story: &Scenario) -> Result<Until, String> {
+    /// Returns the one of these stops that `--stops` names, or else the first.
+    fn chosen_stop<'a, T>(&self, stops: &'a [T]) -> Result<&'a T, String> {
         let number = match &self.stops[..] {
+            [] => 1,
             [range] if range.start() == range.end() => *range.start(),
             _ => return Err("--stops: --view embed shows one stop: write one number, such as 2".into()),
         };
-        let stops = stops_in(story);
-        let stop =
-            stops.get(number - 1).ok_or(format!("--stops: the story has no stop {number}: it has {}", stops.len()))?;
-        Ok(Until::Stop(stop.line))
+        stops.get(number - 1).ok_or(format!("--stops: the story has no stop {number}: it has {}", stops.len()))
+    }
+
+    /// Returns a lesson's run up to the stop at which its embed opens. The stops count through all its runs.
+    fn stop_of_lesson(&self, open: &OpenDocument) -> Result<Loaded, String> {
+        let script = open.lesson()?;
+        if self.stops.is_empty() && open.names_stop() {
+            return Loaded::of_stop(open, &script);
+        }
+        let stop = self.chosen_stop(script.stops())?;
+        Ok(Loaded::up_to(stop.run.scenario().clone(), Some(stop.event)))
     }
 
     /// Reports a part that is too long, empty or incomplete.
@@ -281,7 +297,7 @@ impl Export {
             SvgView::Log => export::log(excerpt),
             SvgView::Ring => export::ring(excerpt),
             SvgView::Rows => export::rows(excerpt),
-            SvgView::Embed => poster(excerpt),
+            SvgView::Embed => poster(excerpt, false),
             SvgView::History => export::history(excerpt),
             SvgView::Metrics => export::metrics(excerpt),
             SvgView::Moving => export::moving(excerpt, self.slower()),
@@ -351,10 +367,10 @@ impl Export {
 }
 
 /// Returns the picture that an inline embed has at the end of a part.
-fn poster(excerpt: &Excerpt) -> String {
+fn poster(excerpt: &Excerpt, is_lesson: bool) -> String {
     let story = excerpt.end().story();
     let inline = InlineStory::of(story, None, MAX_EVENTS, String::from);
-    inline.poster(excerpt.end(), inline.height())
+    inline.poster(excerpt.end(), is_lesson)
 }
 
 /// Says that an export does not have the whole story.

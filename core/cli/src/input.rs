@@ -100,7 +100,8 @@ impl Loaded {
         Ok(Loaded::up_to(stop.run.scenario().clone(), Some(stop.event)))
     }
 
-    fn up_to(scenario: Scenario, event: Option<u64>) -> Loaded {
+    /// Returns a scenario up to an event, or to its end.
+    pub fn up_to(scenario: Scenario, event: Option<u64>) -> Loaded {
         let view = View { event, ..View::default() };
         Loaded { story: Arc::new(scenario), lines: Lines::default(), view, position: None }
     }

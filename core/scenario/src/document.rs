@@ -10,9 +10,9 @@
 //! ```
 //! use raft_sim_scenario::document::{Document, DocumentKind};
 //!
-//! let lesson = Document::read("> raft 1\n> at 1000ms stop Look.\n> Press Go on # a button").expect("a lesson");
+//! let lesson = Document::read("> raft 1\n> at 1000ms stop Look.\n> Press Go on").expect("a lesson");
 //! assert_eq!(lesson.kind(), DocumentKind::Lesson);
-//! assert_eq!(lesson.format(), "raft 1\nat 1s stop Look.\n  press Go on\n");
+//! assert_eq!(lesson.format(), "raft 1\nat 1s\n  stop Look.\n  press Go on\n");
 //! ```
 
 pub(crate) mod statements;
@@ -206,7 +206,7 @@ impl Document {
         let DocumentRun { lesson, level, .. } = self.first_run();
         if level.name.is_some() {
             DocumentKind::Level
-        } else if lesson.has_needless_only || !lesson.buttons.is_empty() || !lesson.options.is_empty() {
+        } else if *lesson != LessonLines::default() {
             DocumentKind::Lesson
         } else {
             DocumentKind::Scenario

@@ -14,7 +14,7 @@ use crate::property::SafetyProperty;
 
 /// Returns all tables as Markdown, each with its name in the reference.
 pub fn tables() -> Vec<(&'static str, String)> {
-    // `show` is the first statement that only lessons or levels have.
+    // `press` is the first statement that only lessons or levels have.
     let own = document::statements::STATEMENTS;
     let (of_stories, of_lessons) = own.split_at(own.iter().take_while(|row| row.word != "press").count());
 

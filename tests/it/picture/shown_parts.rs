@@ -197,3 +197,25 @@ fn a_phone_shows_the_values_the_disks_and_the_number_of_lost_writes() {
         });
     }
 }
+
+#[test]
+fn a_stop_shows_the_refusal_that_its_author_points_at_although_no_part_has_it() {
+    let story = "raft 1
+        servers 3
+        show roles timers terms counts
+        set election-timeout 20s
+        at 0ms timeout S3
+        at 260ms cut S1-S3
+        at 300ms write x=1 to S3
+        at 610ms stop All are in term 1.
+        at 620ms timeout S1
+        when S3 is follower
+        stop S2 tells S3 about term 2.
+        point messages append-reply from S2 to S3";
+    let mut replies = Vec::new();
+    visit_story("story", story, &mut |stop| {
+        let causes = stop.moment.messages.iter().filter(|message| message.is_cause);
+        replies = causes.map(|message| (message.agrees, message.term.0)).collect();
+    });
+    assert_eq!(replies, [(Some(false), 2)]);
+}

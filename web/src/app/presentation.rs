@@ -54,9 +54,8 @@ pub enum Direction {
     Back,
 }
 
-/// Goes to the next or previous section and pauses there. Before the first section is the start, or the moment
-/// at which an embed opens. Returns false if
-/// an embed has no such section.
+/// Goes to the next or previous section and pauses there. Before the first section is the start, or the moment at which
+/// an embed opens. Returns false if an embed has no such section.
 pub fn go_to_section(page: Page, direction: Direction) -> bool {
     let forward = direction == Direction::Forward;
     let has_sections = page.read(|playback| sections_ahead(playback.run()));
@@ -92,7 +91,7 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
 
 /// Returns the moment at which the run has opened. In an embed, that is the teacher's, and its first section.
 fn opening_view(page: Page) -> View {
-    page.with(|model| model.origin.as_ref().map(|origin| origin.route.view).unwrap_or_default())
+    page.with(|model| model.opening_view)
 }
 
 fn has_mark_since_opening(page: Page) -> bool {

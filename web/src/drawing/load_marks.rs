@@ -35,9 +35,8 @@ pub struct LoadMark {
 }
 
 impl LoadMark {
-    /// Returns true if its name would displace an author's, or that of a request's possible cause.
-    /// `name_length` is the time
-    /// that the earlier name covers in the chart.
+    /// Returns true if its name would displace an author's, or that of a request's possible cause. `name_length` is the
+    /// time that the earlier name covers in the chart.
     pub fn gives_way_to(&self, earlier: &LoadMark, name_length: Time) -> bool {
         let is_close = self.at.since(earlier.at) < AFTERMATH.min(name_length);
         let is_weaker = (self.kind == MarkKind::Request && earlier.kind != MarkKind::Request) || earlier.is_authored;

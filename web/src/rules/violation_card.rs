@@ -17,6 +17,7 @@ use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, use_page};
+use crate::state::embed_options::Part;
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
@@ -33,9 +34,10 @@ pub fn RulesOffBanner() -> impl IntoView {
     let is_exercise = Memo::new(move |_| page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
 
     let banner = move || {
-        // The line is a caption. An embed like RaftScope has none, but its reader must know of a bug.
+        // The line is a caption. An embed that cannot have one keeps it, because its reader must know of a bug.
         let options = page.embed_options;
-        if options.exam || !(options.has_caption || options.raftscope) {
+        let can_have_caption = options.shows(Part::Ring) && !options.raftscope;
+        if options.exam || (!options.has_caption && (can_have_caption || options.is_inline)) {
             return None;
         }
 

@@ -325,7 +325,7 @@ fn preview_and_code(
         (form.has_poster && form.takes_poster()).then(|| page.file_name(&format!("-{}.svg", form.stop().unwrap_or(1))));
     let poster = poster_file.clone().zip(measured).and_then(|(file, (measured, _))| {
         let excerpt = Excerpt::of_story(&story, None, until, MAX_EVENTS)?;
-        let svg = linked(&measured.poster(excerpt.end(), measured.height()), &picture_link(page, route.clone()));
+        let svg = linked(&measured.poster(excerpt.end(), page.has_lesson()), &picture_link(page, route.clone()));
         Some(view! { <PosterDownload svg file /> })
     });
 

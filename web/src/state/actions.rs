@@ -25,8 +25,8 @@ use super::open_run::Role;
 use super::playback::{Edit, Playback};
 
 impl Page {
-    /// Returns false for a kind of action that the run's line `allow` rules out, and subscribes to that. Its author can
-    /// do anything.
+    /// Returns false for a kind of action that the run's line `allow` rules out, and subscribes to that. The author of
+    /// an exercise can do anything.
     pub fn offers(&self, fault: Fault) -> bool {
         // A menu asks once, as it opens.
         if Observer::get().is_some() {

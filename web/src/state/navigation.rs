@@ -157,8 +157,12 @@ impl Page {
             // The texts of a chapter describe this very run.
             self.apply(Edit::SupplyAll);
         }
+        // An exercise and a whiteboard stay the author's document, and have no way back to their parts.
+        let is_experiment = self.has_lesson() || self.layout.get_untracked() == Layout::Answer;
         self.enter(self.activity.with_untracked(Activity::with_tools));
-        self.show_everything();
+        if is_experiment {
+            self.show_everything();
+        }
         self.refresh();
     }
 

@@ -29,6 +29,7 @@ mod why;
 mod own_raft;
 mod page;
 #[cfg(unix)]
+mod poster;
 mod protocol;
 #[cfg(unix)]
 mod real_etcd;

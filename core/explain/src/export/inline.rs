@@ -111,15 +111,20 @@ impl InlineStory {
     }
 
     /// Returns an SVG of a position that fills the width of its column, and follows the reader's theme.
-    pub fn poster(&self, position: &Walk, height: i32) -> String {
+    /// `keeps_questions` is true for a lesson, whose picture must not answer them.
+    pub fn poster(&self, position: &Walk, keeps_questions: bool) -> String {
+        let has_open_question = keeps_questions && position.withholds_answer();
         let mut moment = position.moment();
+        if has_open_question {
+            moment.hide_verdicts();
+        }
         moment.clients.retain(|client| self.end.world().client(client.id).is_some_and(|it| it.last_call().is_some()));
-        let stop = self.stop_picture(position);
+        let stop = StopPicture { has_open_question, ..self.stop_picture(position) };
         let say = |text: Text| (self.translate)(position.story().labels.named(text));
         let caption = position.present_stop().map(stop_caption).map(|text| (self.translate)(text)).unwrap_or_default();
 
         let title = (self.translate)(String::from(title_of(position.story())).into());
         let description = [caption, say(Text::sentences(in_words(&moment)))].join(" ");
-        poster(&moment, &stop, height, &title, &description)
+        poster(&moment, &stop, self.height(), &title, &description)
     }
 }

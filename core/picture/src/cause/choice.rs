@@ -24,10 +24,12 @@ pub struct Candidates<'a> {
     pub(super) past: &'a PastMessages,
     pub(super) world: &'a World,
     pub(super) all: Vec<Candidate<'a>>,
+    /// The same with the refusals that `show` leaves out. An author who points at a reply must not get an older "yes".
+    pointable: Vec<Candidate<'a>>,
     parts: ShownParts,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Candidate<'a> {
     pub message: MessageState<'a>,
     pub period: Period,
@@ -56,8 +58,12 @@ impl<'a> Candidates<'a> {
             is_routine: message.is_routine && !is_news,
             ..*message
         };
-        all.retain(|candidate| parts.has_message(&candidate.message) && parts.has_message(&as_news(candidate)));
-        Candidates { past, world, all, parts }
+        let is_shown =
+            |candidate: &Candidate<'a>| parts.has_message(&candidate.message) && parts.has_message(&as_news(candidate));
+        all.retain(|candidate| is_shown(candidate) || candidate.message.agrees == Some(false));
+        let pointable = all.clone();
+        all.retain(is_shown);
+        Candidates { past, world, all, pointable, parts }
     }
 
     /// Adds the messages that an author has chosen to a cause. Returns false if there is no such message.
@@ -66,8 +72,9 @@ impl<'a> Candidates<'a> {
             return self.add_all_in_flight(choice, cause);
         }
 
+        let candidates = if choice.kind.is_some() { &self.pointable } else { &self.all };
         let mut chosen: Vec<&Candidate<'_>> =
-            self.all.iter().filter(|candidate| is_chosen(&candidate.message, choice)).collect();
+            candidates.iter().filter(|candidate| is_chosen(&candidate.message, choice)).collect();
         // Each preference chooses among what the earlier ones have left, so the first one matters most.
         prefer(&mut chosen, &|candidate| candidate.period > Period::BeforeStop);
         prefer(&mut chosen, &|candidate| candidate.is_news);

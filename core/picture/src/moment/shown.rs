@@ -161,7 +161,9 @@ impl Moment<'_> {
             }
         }
 
-        self.messages.retain(|message| parts.has_message(message));
+        // Only `point messages` makes a hidden refusal the cause of a stop.
+        self.messages
+            .retain(|message| parts.has_message(message) || (message.is_cause && message.agrees == Some(false)));
         self.latest_request.take_if(|request| !parts.has_message(request));
         if !parts.has(RaftPart::Names) {
             self.checks.clear();

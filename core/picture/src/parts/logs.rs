@@ -158,12 +158,9 @@ fn signs_after_log(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> 
     let mut signs = Vec::new();
     let mut end = grid.edge(last);
 
-    let ends_in_fold = (grid.is_inside_fold(last) || looks_empty(sheet, grid, server))
-        && !grid.shows(last)
-        && server.replaced.is_none();
     let words = match server.log {
         None => Some(sheet.view.say(text::NO_LOG)),
-        Some(_) => ends_in_fold.then(|| sheet.view.say(text::ends_at(last))),
+        Some(_) => ends_in_fold(sheet, grid, server).then(|| sheet.view.say(text::ends_at(last))),
     };
     // The words start behind the flag of a `nextIndex` that would stand on them.
     let flag = sheet.moment.mechanisms.next_index(server.id).and_then(|next| edge_before(grid, next));
@@ -183,6 +180,12 @@ fn signs_after_log(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> 
         signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
     }
     signs
+}
+
+/// Returns true if words say where a log ends, because its last entry has no column.
+fn ends_in_fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> bool {
+    let last = server.last().index.0;
+    (grid.is_inside_fold(last) || looks_empty(sheet, grid, server)) && !grid.shows(last) && server.replaced.is_none()
 }
 
 /// Returns true if a row of a still has nothing but a fold that is thinner than one entry.
@@ -249,7 +252,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
 
     let has_pointer = sheet.moment.mechanisms.next_index(server.id).is_some();
     if !has_pointer && let Some(x) = edge_before(grid, next) {
-        let is_free = next > server.last().index && server.replaced.is_none();
+        let is_free = next > server.last().index && server.replaced.is_none() && !ends_in_fold(sheet, grid, server);
         trace_next(&mut path, point(x, if is_free { 0.0 } else { -grid.height / 2.0 }));
     }
 

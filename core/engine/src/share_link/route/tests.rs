@@ -104,7 +104,7 @@ fn a_printed_route_parses_to_the_same_value() {
 #[test]
 fn documents_have_short_links() {
     let story = "raft 1\nservers 3\ndrawn\nname S1 领导\nfirst-index 3\nat 0ms timeout S1\nat 1.5s stop Look.\n";
-    let lesson = "raft 1\nshow logs # for now\nat 1.5s stop Look.\n";
+    let lesson = "raft 1\nshow logs # for now\nat 1.5s stop Look.\npress Go\n";
     let level = "raft 1\nlevel mine\nat 0ms timeout S1\n";
     let run = Arc::new(parse(story).expect("a story").scenario);
     for (text, place) in [
