@@ -263,7 +263,7 @@ test("Compare offers a run with and without its bug, and its link opens that com
 
 test("an exercise keeps its parts with all tools", async (t) => {
   const exercise = "raft 1\ntitle Crash\nabout Crash S1.\nshow roles logs\ngoal S1 is down\nat 1s stop Look.\n";
-  const page = await openPage(t, { hash: fragmentOf(exercise) });
+  const page = await openPage(t, { hash: `${fragmentOf(exercise)}&in=exercise` });
   await button(page, "All tools").click();
   await page.locator("[data-layout=tools]").waitFor();
   assert.match(await scenario(page), /^show roles logs$/m);

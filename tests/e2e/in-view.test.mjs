@@ -8,7 +8,7 @@ import { pages } from "./lib/browser.mjs";
 import { sample } from "./lib/effort.mjs";
 import { frames } from "./lib/frames.mjs";
 import { atRest } from "./lib/picture.mjs";
-import { button } from "./lib/play.mjs";
+import { button, command } from "./lib/play.mjs";
 import { readUntil } from "./lib/poll.mjs";
 import { outOfView } from "./lib/screen-faults.mjs";
 
@@ -33,7 +33,7 @@ const FIRST_ACTIONS = ":is(.menu .items, .first-actions) > button";
 const STORY = "#story-says > :first-child, #story-next";
 const CHAPTER = "#stop-says > :first-child, .talk-buttons button";
 const DIALOG = "dialog[open] :is(h2, [aria-label=Close])";
-const SPLIT = `${text("at 0ms timeout S3", "at 270ms partition S1 S3 | S2 S4 S5", "at 280ms write x=1")}&at=1010ms`;
+const SPLIT = `${text("at 0ms timeout S3", "at 270ms partition S1 S3 | S2 S4 S5", "timeout S5", "at 280ms write x=1")}&at=1010ms`;
 const LOAD = `${text("set load 200/s", "at 0ms timeout S1")}&at=2s`;
 const WRITTEN = text(
   "title Two leaders",
@@ -44,6 +44,17 @@ const WRITTEN = text(
   'because "Its timer ran out first. Each server votes only once in a term, so nobody else could get a majority. ' +
     "Without that rule, a voter could have helped two candidates, and both would have led the same term. " +
     'Each of them could then have committed another entry at the same index."',
+);
+const WALLED = text(
+  "title Two sides",
+  "about Heal the network, and let every server learn who leads. Which of the two writes survives, and why?",
+  "goal S1 is down",
+  "at 0ms timeout S1",
+  "at 100ms partition S1 S2 | S3 S4 S5",
+  "write x=1 to S1",
+  "at 110ms timeout S5",
+  "at 200ms write x=2 to S5",
+  "at 300ms stop S1 leads one side, and S5 the other.",
 );
 const EMBED = "?embed=1";
 
@@ -57,9 +68,20 @@ async function writeAnswer(page) {
   await press("Save answer")(page);
 }
 
+/** Follows the home page's button until both sides of a wall have a leader. */
+async function followTour(page) {
+  const timeout = 60_000;
+  for (const hasText of ["Continue", "Write", "Crash", "Restart", "Partition"]) {
+    await page.locator(".deed-button[aria-disabled=false]", { hasText }).click({ scroll: "none", timeout });
+  }
+  await page.locator(".says", { hasText: "both lead" }).waitFor({ timeout });
+  await command(page, "pause");
+}
+
 /** Each journey has the options of its page, what it shows at first, and its actions, each with what it reveals. */
 const JOURNEYS = {
   home: [{}, ".deed-button", [click("#server-2"), FIRST_ACTIONS]],
+  "home, with a wall": [{}, ".deed-button", [followTour, ".says, .deed-button"]],
   viewer: [
     { hash: "#demo=first-election&stop=1" },
     STORY,
@@ -99,7 +121,8 @@ const JOURNEYS = {
   ],
   exercise: [{ hash: "#demo=two-leaders" }, "#play", [click("#server-3"), FIRST_ACTIONS]],
   "exercise, with a long task": [{ hash: "#demo=observed-crash" }, "#play", [click("#server-3"), FIRST_ACTIONS]],
-  "exercise, with a written answer": [{ hash: WRITTEN }, ".answers textarea", [writeAnswer, ".stop-card > .primary"]],
+  "exercise, with a wall": [{ hash: `${WALLED}&at=300ms&in=exercise` }, "#play, #stop-says"],
+  "exercise, with a written answer": [{ hash: `${WRITTEN}&in=exercise` }, ".answers textarea", [writeAnswer, ".stop-card > .primary"]],
   "exercise in the sandbox, with a written answer": [
     { hash: `${WRITTEN}&in=tools` },
     ".answers textarea",
@@ -136,6 +159,7 @@ const JOURNEYS = {
     ".main-actions button",
     [click("#server-4"), FIRST_ACTIONS],
   ],
+  "embed of a run with a wall": [{ query: `${EMBED}&poster=0`, hash: SPLIT }, "#play, .says"],
   "embed of a trial": [{ query: `${EMBED}&poster=0`, hash: "#trial=batch&at=1s" }, ".trial input"],
   "embed of a chapter": [{ query: EMBED, hash: "#lesson=a-majority&stop=11" }, CHAPTER],
 };
