@@ -46,7 +46,7 @@ describe("a deploy", { skip: DRAFT }, () => {
     const site = await serveSite({
       "/": embed('scenario="leader-crash"'),
       "/other": embed('scenario="figure-7"'),
-      "/lesson": embed(`link="#text=${encodeURIComponent("raft 1\nshow copies\nat 0ms stop Look here.\n")}"`),
+      "/lesson": embed(`link="#text=${encodeURIComponent("raft 1\nshow copies\nat 0ms stop Look here.\npress Go\n")}"`),
     });
     t.after(() => Promise.all([host.close(), site.close()]));
     const allow = new RegExp(`${GONE.source}|fetched from elsewhere: ${host.origin}`);

@@ -161,7 +161,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
   });
 
   const loadText = (text) => (page) => page.evaluate((text) => postMessage({ raftPlayground: 1, type: "load", text }, "*"), text);
-  const LESSON = "raft 1\ntitle Mine\nshow copies\nat 0ms stop Look here.\n";
+  const LESSON = "raft 1\ntitle Mine\nshow copies\nat 0ms stop Look here.\npress Go\n";
   const needs = {
     "the whiteboard": ["board", (page) => page.getByRole("switch", { name: "By hand" }).click(), ".whiteboard .server-moves"],
     "the details of a server": ["details", (page) => page.locator("#server-2").click(), ".main-variables"],

@@ -396,7 +396,7 @@ test("what was typed and what was done in the page are undone in turn", async (t
 
 test("a lesson and a level are corrected and repaired in the editor, and open from it", async (t) => {
   for (const [kind, written, word, shown] of [
-    ["lesson", "raft 1\nShow rolls # for now\nat 5 ms stop Nobody leads yet.\n", "roles", "#lesson"],
+    ["lesson", "raft 1\nShow rolls # for now\nat 5 ms stop Nobody leads yet.\npress Go\n", "roles", "#lesson"],
     ["level", "> raft 1\n> level mine\n> about Nobody leads yet.\n> goal leader\n> hnit Fire a timer.\n", "hint", ".level-task"],
   ]) {
     const page = await open(t);

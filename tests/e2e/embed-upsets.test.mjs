@@ -154,17 +154,19 @@ test("a hidden component takes no room and loads nothing, until it is shown", as
 });
 
 test("the script of a second host warns that it has no effect", async (t) => {
-  const { page, host } = await openNotes(t, "");
+  const { page, host } = await openNotes(t, '<raft-playground id="run"></raft-playground>');
   const warnings = [];
   page.on("console", (message) => message.type() === "warning" && warnings.push(message.text()));
   await page.addScriptTag({ url: host.url("embed/v1.js?code-blocks") });
-  assert.deepEqual(warnings, []);
+  const warned = page.waitForEvent("console", (message) => message.type() === "warning");
 
   await page.route("**/raft-2027/embed/v1.js", async (route) =>
     route.fulfill({ response: await route.fetch({ url: host.url("embed/v1.js") }) }),
   );
   await page.addScriptTag({ url: `${host.origin}/raft-2027/embed/v1.js` });
-  assert.match(warnings.join(), /raft-2027\/embed\/v1\.js and .*courses\/raft\/embed\/v1\.js/);
+  await warned;
+  assert.equal(warnings.length, 1);
+  assert.match(warnings[0], /courses\/raft\/embed\/v1\.js and .*raft-2027\/embed\/v1\.js/);
 });
 
 test("a page in an iframe without allow-forms saves and renames a run", async (t) => {

@@ -122,7 +122,11 @@ const JOURNEYS = {
   exercise: [{ hash: "#demo=two-leaders" }, "#play", [click("#server-3"), FIRST_ACTIONS]],
   "exercise, with a long task": [{ hash: "#demo=observed-crash" }, "#play", [click("#server-3"), FIRST_ACTIONS]],
   "exercise, with a wall": [{ hash: `${WALLED}&at=300ms&in=exercise` }, "#play, #stop-says"],
-  "exercise, with a written answer": [{ hash: `${WRITTEN}&in=exercise` }, ".answers textarea", [writeAnswer, ".stop-card > .primary"]],
+  "exercise, with a written answer": [
+    { hash: `${WRITTEN}&in=exercise` },
+    ".answers textarea",
+    [writeAnswer, ".stop-card > .primary"],
+  ],
   "exercise in the sandbox, with a written answer": [
     { hash: `${WRITTEN}&in=tools` },
     ".answers textarea",
@@ -130,15 +134,18 @@ const JOURNEYS = {
   ],
   whiteboard: [
     { hash: "#board", wait: ".setup-row >> nth=0" },
-    ".setup-rows > :first-child button",
-    [press(/^Go to the moves/), "#board-row-1 button"],
-    [press("Time out: S1"), ".pile"],
+    ".setup ~ .board-moves > button",
+    [press(/^Go to the moves/), "#server-1 .name"],
+    [click("#server-1"), FIRST_ACTIONS],
+    [click(".menu button:has-text('Time out')"), ".pile"],
     [click(".pile"), ".message-moves .first"],
   ],
   "whiteboard, with Figure 7": [
     { hash: "#board=figure-7" },
-    "#board-row-1 button",
-    [press(/^Heartbeat/), "#board-row-2 .pile"],
+    ".setup ~ .board-moves > button",
+    [press(/^Go to the moves/), "#server-1 .name"],
+    [click("#server-1"), FIRST_ACTIONS],
+    [click(".menu button:has-text('Heartbeat')"), "#board-row-2 .pile"],
     [click(".pile"), ".card-fields dt, .message-moves .first"],
   ],
   dialogs: [

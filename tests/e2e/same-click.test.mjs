@@ -128,8 +128,11 @@ test("during a question, each card says that its reason follows the answer", asy
 });
 
 test("an exam has only the fields of a message, also in a chapter", async (t) => {
-  for (const hash of [RUN, PLACES["a chapter"].options.hash]) {
-    const page = await openAtRest(t, { ...EMBED, query: `${EMBED.query}&exam=1&view=rows`, hash });
+  for (const [query, hash] of [
+    [`${EMBED.query}&exam=1&view=rows`, RUN],
+    ["?embed=1&exam=1", PLACES["a chapter"].options.hash],
+  ]) {
+    const page = await openAtRest(t, { ...EMBED, query, hash });
     for (const target of [".cell", ".client", "#server-1 .pick"]) {
       await page.locator(target).first().click({ force: true });
       assert.equal(await card(page).or(button(page, "Inspect")).count(), 0, target);

@@ -52,7 +52,7 @@ const WAYS = [
   { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
   { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
   { name: "an inline chart", limit: OF_CHART, snippet: chartOf("view=charts&inline=1"), act: showCharts },
-  { name: "an embed with a chart and a slider", limit: OF_CHART, snippet: chartOf("charts=1&settings=load"), act: showCharts },
+  { name: "an embed with the cluster and its charts", limit: OF_CHART, snippet: chartOf("charts=1"), act: showCharts },
   { name: "an embedded trial", snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
   { name: "the longest lesson", hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", hash: "#demo=two-leaders", act: play("two-leaders") },

@@ -111,9 +111,17 @@
     reveal(embed);
   }
 
-  /** Returns a sentence for each id that is used twice, and for each link without its embed. */
+  /** Returns a sentence for scripts of two hosts, each id that is used twice, and each link without its embed. */
   function findMistakes() {
     const mistakes = [];
+    const [first, ...others] = [...document.scripts].map(({ src }) => src).filter((src) => src.includes("embed/v1.js"));
+    const other = others.find((src) => src.split("?")[0] !== first.split("?")[0]);
+    if (other) {
+      mistakes.push(
+        `this page has both ${first} and ${other}. All embeds load from the one that runs first. Keep one, or use iframes.`,
+      );
+    }
+
     for (const { id } of allEmbeds()) {
       const isUsedTwice = id && document.querySelectorAll(`[id="${CSS.escape(id)}"]`).length > 1;
       if (isUsedTwice) mistakes.push(`the id "${id}" is used more than once. Give each embed an id of its own.`);

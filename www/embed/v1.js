@@ -44,7 +44,7 @@
     static observedAttributes = [...what, ...inLink, "theme", "view", "controls", "charts", "settings", "hidden"];
     #root = this.attachShadow({ mode: "open", slotAssignment: "manual" });
     /** The slot of the author's picture, which stays under the iframe and gives the element its height. */
-    #slot = Object.assign(document.createElement("slot"), { name: "picture" });
+    #slot = make("slot", { name: "picture" }, "display:contents");
     #picture;
     /** The script can run before the parser has reached the picture. */
     #children = new MutationObserver(() => this.#findPicture());
@@ -107,7 +107,6 @@
 
     disconnectedCallback() {
       near.unobserve(this);
-      this.#children.disconnect();
       removeEventListener("message", this);
       removeEventListener("beforeprint", this.#describe);
       removeEventListener("online", this.#revive);
@@ -126,10 +125,8 @@
       if (this.#picture || !image || !this.#slot.assign || this.hasAttribute("picture")) return;
       this.#picture = [...this.children].find((child) => child.contains(image));
       this.#slot.assign(this.#picture);
-      const { style } = this;
-      style.position = "relative";
-      style.overflow = "hidden";
-      if (!this.hasAttribute("height") && !this.#isOn("slide")) style.height = "";
+      Object.assign(this.style, { position: "relative", overflow: "hidden" });
+      if (!this.hasAttribute("height") && !this.#isOn("slide")) this.style.height = "";
       // A picture with a relative width has no aspect ratio, so the common rule `height: auto` would reserve no room.
       if (image.getAttribute("width")?.endsWith("%")) image.style.height ||= `${image.getAttribute("height")}px`;
       this.#arrange();
@@ -216,7 +213,7 @@
         this.#isLost = false;
         this.#patience = 500;
         this.#asked.forEach(({ send }) => send());
-        // The script also warns of a link whose embed lacks its id.
+        // The script also warns of the author's mistakes.
         links ??= addScript("links.js");
       }
       // `links.js` can arrive after this message.
@@ -337,9 +334,5 @@
       return address;
     }
   }
-  if (!customElements.get("raft-playground")) return customElements.define("raft-playground", RaftPlayground);
-
-  // The first script has defined the element, with its own host.
-  const other = [...document.querySelectorAll('script[src*="embed/v1.js"]')].find(({ src }) => !src.startsWith(`${playground}embed/`));
-  if (other) console.warn(`raft-playground: this page has both ${script.src} and ${other.src}. All embeds load from the one that runs first. Keep one, or use iframes.`);
+  if (!customElements.get("raft-playground")) customElements.define("raft-playground", RaftPlayground);
 })();
