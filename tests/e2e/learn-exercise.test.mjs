@@ -107,15 +107,17 @@ test("no main button loses an exercise, and a lost one starts over", async (t) =
   assert.deepEqual([again.t, again.digest, again.playing], [start.t, start.digest, false]);
 });
 
-test("more than an exercise allows is said at once", async (t) => {
+test("a fault that an exercise rules out is not offered, and its key says why", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"], hash: "#demo=two-leaders&in=tools" });
   await at(page, 1_000_000);
-  await button(page, "Crash leader").click();
-  await page.getByRole("main").getByText(/is not allowed\. This exercise allows only: 0 crashes/).waitFor();
+  assert.equal(await button(page, "Crash leader").count(), 0);
+  await page.keyboard.press("c");
+  await page.getByText(/permits 0 crashes/).first().waitFor();
+  await page.keyboard.press("w");
   await page.keyboard.press("Home");
   await page.keyboard.press("w");
   await page.getByText(/^The steps of the exercise come first/).first().waitFor();
-  assert.match(await scenario(page), /\nat 1s crash leader\n$/);
+  assert.match(await scenario(page), /\nat 1s write [^\n]*\n$/);
 });
 
 test("an exercise with another seed does not count, and starts over with its own", async (t) => {

@@ -18,7 +18,8 @@ pub fn warn(page: Page) {
     let options = page.embed_options;
     let is_inline_lesson = page.has_lesson() && options.is_inline;
     if page.has_lesson() || page.has_level() {
-        let is_used = |name: &str| is_inline_lesson && name == "controls";
+        // Neither has a poster, so `poster=0` gets what it asks for.
+        let is_used = |name: &str| (is_inline_lesson && name == "controls") || (name == "poster" && !options.poster);
         for name in NOT_ON_STAGE.into_iter().filter(|name| browser::query(name).is_some() && !is_used(name)) {
             warn_about(name, "A lesson or a level has its own parts and controls.");
         }

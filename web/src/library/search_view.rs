@@ -236,6 +236,10 @@ pub(super) fn SearchResults(inquiry: RwSignal<Inquiry>, id: &'static str) -> imp
 fn reveal_row(field: &str, index: usize) {
     if let Some(row) = browser::by_id(&row_id(field, index)) {
         browser::scroll_to(&row);
+        // Of a row that is higher than the list, the title matters most.
+        if let Ok(Some(title)) = row.query_selector("b") {
+            browser::scroll_to(&title);
+        }
     }
 }
 
