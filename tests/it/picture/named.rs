@@ -13,18 +13,16 @@ use super::{Findings, reading};
 const SIZES: [(f64, f64); 4] = [(358.0, 480.0), (358.0, 340.0), (640.0, 420.0), (640.0, 260.0)];
 
 /// The pictures that have no room for the contents of all named entries.
-const TOO_NARROW: [&str; 14] = [
+const TOO_NARROW: [&str; 12] = [
     "demo=figure-6 stop 2 at 640×260",
     "demo=pipelining stop 4 at 358×480",
     "demo=pipelining stop 4 at 358×340",
     "demo=pipelining stop 4 at 640×260",
     "demo=snapshot-laggard stop 2 at 358×340",
-    "demo=snapshot-laggard stop 2 at 640×260",
     "demo=learner-promotion stop 1 at 358×480",
     "demo=learner-promotion stop 1 at 358×340",
     // "C2 hears x=1": the lost write x=2 gets its column first, and configurations stand between the two.
     "lesson=three-to-five stop 4 at 358×340",
-    "lesson=three-to-five stop 4 at 640×260",
     "lesson=three-to-five/old-approve stop 7 at 358×480",
     "lesson=three-to-five/old-approve stop 7 at 358×340",
     "lesson=three-to-five/old-approve stop 7 at 640×420",

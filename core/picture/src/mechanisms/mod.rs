@@ -21,7 +21,7 @@ use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::text::Text;
 
 use crate::moment::{RaftPart, ShownParts};
-use crate::wording::Length;
+use crate::wording::{Length, Wording};
 use remark::{Remark, Topic};
 pub use set::{Mechanism, MechanismSet};
 pub use votes::{LastingKey, lasting_key};
@@ -126,6 +126,12 @@ impl Mechanisms {
         }
         self.remarks.retain(|remark| !remark.head.long.is_empty());
 
+        if let Some(quorum) = &mut self.quorum
+            && quorum.verdict.long == crate::text::COMMITTED
+            && !parts.has(RaftPart::Commits)
+        {
+            quorum.verdict = Wording::same("saved".into());
+        }
         if !parts.has(RaftPart::Terms) {
             self.disks.iter_mut().for_each(storage::Disk::hide_state);
         }

@@ -12,8 +12,8 @@ use raft_sim_scenario::Protocol;
 use super::columns::Grid;
 use super::entries::{self, HOLE_TERM, state_at};
 use super::glyphs::{ELLIPSIS, UPRIGHT_ELLIPSIS};
-use super::{GREY, Sheet, snapshots};
-use crate::entry_size::PADDING;
+use super::{GREY, Sheet, removed, snapshots};
+use crate::entry_size::{PADDING, TWO_LINES};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Subject, hue};
@@ -85,9 +85,11 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
 fn snapshot(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, base: Position) -> Mark {
     let area = area_of(grid, 0, base.index.0);
     let mut marks = Vec::from([entries::plate(area, GREY, EntryState::InSnapshot, false).into()]);
-    if let Some(content) = sheet.moment.mechanisms.snapshots.iter().find(|content| content.server == server.id) {
+    let has_room = |height| removed::leave_room(sheet, grid, server, base.index, height);
+    let content = sheet.moment.mechanisms.snapshots.iter().find(|content| content.server == server.id);
+    if let Some(content) = content.filter(|_| has_room(grid.height.min(TWO_LINES))) {
         marks = snapshots::marks(sheet, grid, content, area);
-    } else if server.has_snapshot {
+    } else if server.has_snapshot && has_room(sheet.view.smallest()) {
         let names = [sheet.view.say(text::snapshot(base.index)), sheet.view.say(text::SNAPSHOT)];
         marks.extend(fitting_label(sheet, area, names, Colour::Ink));
     }

@@ -58,6 +58,12 @@ pub fn split_cell(sheet: &Sheet<'_>, grid: &Grid, index: u64) -> (Rect, Rect) {
     (Rect { top, bottom: border, ..cell }, Rect { top: border, bottom, ..cell })
 }
 
+/// Returns true if the strips of the removed entries up to an index leave a height free in the middle of their row.
+pub fn leave_room(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, up_to: Index, height: f64) -> bool {
+    let is_low = |index: u64| split_cell(sheet, grid, index).1.top >= height / 2.0;
+    in_columns(sheet, server).iter().all(|(index, _)| *index > up_to || !grid.shows(index.0) || is_low(index.0))
+}
+
 /// Returns the removed entries of a row.
 pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     let Some(replaced) = &server.replaced else { return Vec::new() };

@@ -34,7 +34,7 @@ pub fn exchange(message: &MessageState<'_>, parts: ShownParts) -> Text {
         MessageKind::Vote if !parts.has(RaftPart::Terms) => text!("Are you there?"),
         MessageKind::Vote if !parts.has(RaftPart::Names) => text!("vote request"),
         MessageKind::Append | MessageKind::Stream if message.is_routine => text::HEARTBEAT.into(),
-        MessageKind::Append if !parts.has(RaftPart::Names) => text!("copy"),
+        MessageKind::Append | MessageKind::Stream if !parts.has(RaftPart::Names) => text!("copy"),
         MessageKind::Request if message.is_reply() => text!("answer"),
         MessageKind::Request => text!("request"),
         kind => text::request(kind).into(),
