@@ -10,6 +10,7 @@ use raft_sim_engine::checks::liveness::Stall;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::built_in::BuiltIn;
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_explain::narration::answer::lines;
 use raft_sim_explain::situation::caption;
@@ -191,6 +192,19 @@ fn the_empty_entry_of_a_new_leader_is_committed_although_nobody_applies_it() {
         timeline.seek(Time::millis(millis));
         assert_eq!(timeline.world().stall(), None);
         assert_eq!(lines(&answer(Question::NotCommitted(Index(3)), &timeline))[0].text, "Entry 3 is committed.");
+    }
+}
+
+#[test]
+fn a_new_leader_of_a_program_starts_a_time_to_live_again() {
+    // The first time to live would end at 4 s. The election after the crash ends between 2 and 3 s.
+    let steps = scenario("at 0ms timeout S1\nat 1s lock job ttl 3s\nat 2s crash S1");
+    let mut timeline = at_end(&play_on(&steps, &mut Until(Time::seconds(7)), &mut core(true)));
+
+    for (seconds, locks) in [(5, 1), (7, 0)] {
+        timeline.seek(Time::seconds(seconds));
+        let store = timeline.world().server(ServerId(2)).and_then(Server::store).expect("S2 runs");
+        assert_eq!(store.limits().count(), locks, "after {seconds} s");
     }
 }
 

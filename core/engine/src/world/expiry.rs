@@ -69,7 +69,7 @@ impl World {
     }
 
     /// Records what [`World::measure_every_ttl`] does. Call it after the record of the election.
-    pub(super) fn record_restarted_ttls(&self, id: ServerId, recorder: &mut Recorder) {
+    pub(crate) fn record_restarted_ttls(&self, id: ServerId, recorder: &mut Recorder) {
         let Some(store) = self.server(id).and_then(Server::store) else { return };
         for (key, limit) in store.limits() {
             self.record(recorder, || What::RestartsTtl { server: id, key: key.clone(), ttl: limit.ttl });

@@ -90,6 +90,10 @@ impl World {
         let after = ServerSummary::of(&process.node);
         let transition = Transition { from, old_promise, before, after };
         let has_decided = self.record_decisions(id, &transition, log_notes, trace);
+        if transition.became(RoleName::Leader) {
+            self.measure_every_ttl(id);
+            self.record_restarted_ttls(id, &mut trace.recorder);
+        }
 
         // The printed lines of each heartbeat would bury the event list.
         let is_notable = before != after || has_decided || checked.is_err() || !answer.effects.iter().all(is_routine);
