@@ -30,6 +30,8 @@ fn the_line_that_explains_most_comes_first() {
         ("no known peers, aborting election\nlookup s2: no such host", &["unknown-name", "no-peers"]),
         ("lookup s2: no such host\nunknown wal version in data dir /data", &["stray-files", "unknown-name"]),
         ("failed to send snapshot to s2: connection refused", &["refused"]),
+        ("agent: shutdown complete", &["has-stopped"]),
+        ("agent: Caught: signal=terminated\nagent: shutdown complete", &["told-to-stop"]),
         ("vault shutdown triggered\nvault is sealed", &["told-to-stop", "sealed"]),
         (
             "security barrier not initialized\nfailed to get raft challenge: no such host",
