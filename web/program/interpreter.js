@@ -82,7 +82,7 @@ const SURROUNDINGS = `
 `;
 
 /** A program that cannot go on. `kind` is the same in each repetition. */
-export class Fault extends Error {
+class Fault extends Error {
   constructor(kind, text) {
     super(text);
     this.kind = kind;

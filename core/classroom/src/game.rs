@@ -1,6 +1,6 @@
 //! A game: a [`Level`], and the player's moves so far. Time does not pass, so nothing happens between two moves.
 //!
-//! - [`Move`]: what the player can do. [`Pile`]: the messages that wait.
+//! - [`Move`]: what the player can do. [`MessageCard`]: a message that waits.
 //! - [`Harm`]: what a win means for a client. [`Replay`]: the same moves against correct Raft.
 //! - [`Hints`]: the next move of a win, or a position to go back to.
 //! - [`Solutions`]: the link with all wins of a player.
@@ -11,7 +11,7 @@ mod hints;
 mod landmarks;
 mod moves;
 mod news;
-pub(crate) mod piles;
+pub(crate) mod cards;
 mod replay;
 mod search;
 mod solutions;
@@ -27,10 +27,10 @@ use raft_sim_scenario::budget::Budget;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger};
 
 use crate::level::Level;
+pub use cards::MessageCard;
 pub use harm::Harm;
 pub use hints::{Hint, Hints};
 pub use moves::{Handling, Move};
-pub use piles::{MessageCard, Pile};
 pub use replay::Replay;
 pub use solutions::{LEVEL_LINK, Solutions};
 
@@ -172,7 +172,7 @@ impl Game {
                 if from < to {
                     all.push(Move::Talk(from, to));
                 }
-                for place in 0..piles::waiting(self.world(), from, to).len() {
+                for place in 0..cards::waiting(self.world(), from, to).len() {
                     all.extend(Handling::ALL.map(|how| Move::Message { how, from, to, place }));
                 }
             }

@@ -10,7 +10,7 @@ use raft_core::ServerId;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, End, Select, Which, Who};
 
-use super::piles::waiting;
+use super::cards::waiting;
 use super::{Game, MOST_MOVES};
 
 /// A move, with its letters in a link.

@@ -6,8 +6,8 @@ use raft_sim_engine::world::event_log::What;
 use raft_sim_explain::narration::{headline_between, headlines};
 use raft_sim_scenario::text::Text;
 
+use super::cards::waiting;
 use super::harm::{MissingWrite, missing_writes};
-use super::piles::waiting;
 use super::{Game, MOST_MOVES, Move};
 
 /// The greatest number of lines about one move.

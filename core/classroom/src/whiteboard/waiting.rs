@@ -11,7 +11,7 @@ use raft_sim_picture::Moment;
 use raft_sim_scenario::text::Text;
 
 use crate::game::MessageCard;
-use crate::game::piles::card;
+use crate::game::cards::card;
 
 /// The messages that wait on one link, held or in flight.
 #[derive(Clone, PartialEq, Debug)]

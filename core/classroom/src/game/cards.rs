@@ -8,19 +8,6 @@ use raft_sim_engine::world::kv_store::caption;
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_scenario::text::Text;
 
-use super::Game;
-
-/// The messages that wait on the link from one server to another.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Pile {
-    /// The sender.
-    pub from: ServerId,
-    /// The receiver.
-    pub to: ServerId,
-    /// The messages, the oldest one first. There is at least one.
-    pub cards: Vec<MessageCard>,
-}
-
 /// A message in words.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MessageCard {
@@ -38,15 +25,6 @@ pub struct MessageCard {
 pub(super) fn waiting(world: &World, from: ServerId, to: ServerId) -> Vec<&Flight> {
     let link = (Place::Server(from), Place::Server(to));
     world.network().held.iter().map(|flight| &**flight).filter(|flight| (flight.from, flight.to) == link).collect()
-}
-
-impl Game {
-    /// Returns the messages that wait for a server, by their senders.
-    pub fn piles(&self, to: ServerId) -> Vec<Pile> {
-        let pile =
-            |from| Pile { from, to, cards: waiting(self.world(), from, to).into_iter().filter_map(card).collect() };
-        self.world().ids().map(pile).filter(|pile| !pile.cards.is_empty()).collect()
-    }
 }
 
 /// Returns the card of a Raft message; `None` for any other.
