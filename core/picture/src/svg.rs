@@ -185,6 +185,11 @@ pub const fn light(colour: Colour) -> &'static str {
     values(colour).1
 }
 
+/// Returns the value of a colour in the dark theme.
+pub const fn dark(colour: Colour) -> &'static str {
+    values(colour).2
+}
+
 /// Returns the values of all colours in the light theme.
 pub fn all_light() -> impl Iterator<Item = &'static str> {
     distinct_colours().map(light)
@@ -192,8 +197,8 @@ pub fn all_light() -> impl Iterator<Item = &'static str> {
 
 /// Returns CSS rules that turn the light colours of a file's elements into those of the dark theme.
 fn dark_rules() -> String {
-    let rules = |(_, light, dark)| format!("[fill='{light}']{{fill:{dark}}}[stroke='{light}']{{stroke:{dark}}}");
-    distinct_colours().map(values).map(rules).collect()
+    let rules = |(light, dark)| format!("[fill='{light}']{{fill:{dark}}}[stroke='{light}']{{stroke:{dark}}}");
+    distinct_colours().map(|colour| (light(colour), dark(colour))).map(rules).collect()
 }
 
 /// Returns one colour for each light value.
@@ -203,8 +208,8 @@ fn distinct_colours() -> impl Iterator<Item = Colour> {
     [Card, Faint, Line, Edge, Ink, Fault, FaultTint].into_iter().chain(terms)
 }
 
-/// Returns the custom property of a colour, and its light and dark value. Readers with any kind of colour blindness can tell the
-/// colours of two terms in a row apart.
+/// Returns the custom property of a colour, and its light and dark value, as in `tokens.css`. Readers with any kind of
+/// colour blindness can tell the colours of two terms in a row apart.
 #[inline(always)]
 const fn values(colour: Colour) -> (&'static str, &'static str, &'static str) {
     match colour {

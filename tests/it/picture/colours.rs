@@ -1,4 +1,4 @@
-//! Each of the eight terms of Figure 7 has its own colour.
+//! Each of the eight terms of Figure 7 has its own colour, and a file has the colours of the page.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,8 @@ use raft_core::{Term, Time};
 use raft_library::scenarios::find;
 use raft_sim::explain::export::{self, Excerpt};
 use raft_sim::scenario::parse;
-use raft_sim_picture::marks::{Colour, Mark, hue};
-use raft_sim_picture::svg::{light, roomy_rows};
+use raft_sim_picture::marks::{Colour, Mark, TERM_COLOURS, hue};
+use raft_sim_picture::svg::{dark, light, roomy_rows, themed};
 use raft_sim_picture::{Arrangement, Picture, View, picture};
 
 use super::stops::visit_stops;
@@ -33,6 +33,20 @@ fn colours_repeat_only_after_term_8() {
         }
     });
     assert!(drawn.contains(&7) && drawn.contains(&8), "{drawn:?}");
+}
+
+#[test]
+fn a_file_has_the_colours_of_the_page() {
+    use Colour::{Card, Edge, Faint, Fault, FaultTint, Ink, Line, On, Soft, Term, Tint};
+    let tokens = include_str!("../../../www/styles/tokens.css");
+    let terms = (0..=TERM_COLOURS).flat_map(|hue| [Term(hue), Tint(hue)]);
+
+    for colour in [Card, Faint, Line, Edge, Soft, Ink, On, Fault, FaultTint].into_iter().chain(terms) {
+        let property = themed(colour).replace("var(", "").replace(')', ": ");
+        // The light theme comes first, and the dark one second.
+        let values = tokens.lines().filter_map(|line| line.trim().strip_prefix(&property)?.strip_suffix(';'));
+        assert_eq!(Vec::from_iter(values.take(2)), [light(colour), dark(colour)], "{property}");
+    }
 }
 
 #[test]
