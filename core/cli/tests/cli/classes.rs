@@ -189,11 +189,21 @@ fn each_file_of_a_folder_or_a_zip_file_has_one_row_until_its_folder_joins_them()
 }
 
 #[test]
-fn a_student_with_an_empty_folder_has_a_row() {
+fn an_empty_folder_has_a_row_unless_it_is_beside_the_files_of_a_student() {
     let [right, _] = links();
-    let folder = Folder::new("empty", &[("all/Ada/x.txt", right.as_bytes()), ("all/Ben/.DS_Store", b"")]);
-    let rows = folder.grade(&["all", "--by", "folder"]).0;
-    assert_eq!(rows, "solved Ada, unreadable Ben: cannot read Ben/: the folder has no files");
+    let packed = zipped(&[("Ada/x.txt", &right), ("Ada/img/", ""), ("Ben/", ""), ("Ben/img/", ""), (".git/", "")]);
+    let files = [
+        ("all/Ada/x.txt", right.as_bytes()),
+        ("all/Ada/img/.DS_Store", b""),
+        ("all/Ben/img/.DS_Store", b""),
+        ("all.zip", &packed),
+    ];
+
+    let folder = Folder::new("empty", &files);
+    for input in ["all", "all.zip"] {
+        let rows = folder.grade(&[input, "--by", "folder"]).0;
+        assert_eq!(rows, "solved Ada, unreadable Ben: cannot read Ben/: the folder has no files", "{input}");
+    }
 }
 
 #[test]
