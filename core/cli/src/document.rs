@@ -217,8 +217,8 @@ impl OpenDocument {
         Game::read(level.into(), self.moves.as_deref().unwrap_or_default()).map_err(|why| format!("link: {why}"))
     }
 
-    /// Removes the steps that an exercise's author has written after the given ones, before students get it. The attempt
-    /// of a student stays whole.
+    /// Removes the steps and answers of an exercise's author, before students get it. The attempt of a student stays
+    /// whole.
     pub fn remove_sample_solution(&mut self) -> Result<(), String> {
         let scenario = self.document.scenario().map(|parsed| parsed.scenario);
         let Some(scenario) = scenario.filter(Scenario::has_sample_solution) else { return Ok(()) };

@@ -3,7 +3,7 @@
 //! The *given* steps are those of the author, and the reader's steps follow them. A text without a `given` line has
 //! only given steps, so the page adds that line with the reader's first change. The run is then an *attempt*, and its
 //! link needs no other text to be judged. An author can write the line without its digest, and a *sample solution*
-//! after the given steps.
+//! after the given steps and in their written answers.
 
 mod earlier;
 #[cfg(test)]
@@ -71,9 +71,18 @@ impl Scenario {
         self.given.is_some_and(|given| given.digest.is_some())
     }
 
-    /// Returns true if its author has written steps after the given ones.
+    /// Returns true if it has more than the task: a step after the given ones, or a written answer.
+    pub fn has_solution(&self) -> bool {
+        let is_answered = |action: &Action| match action {
+            Action::Ask(quiz) => matches!(&quiz.answers, Answers::Text(answer) if !answer.is_empty()),
+            _ => false,
+        };
+        self.steps.len() > self.given_steps() || self.actions().any(is_answered)
+    }
+
+    /// Returns true if its solution is its author's, who has written the line `given`.
     pub fn has_sample_solution(&self) -> bool {
-        self.is_exercise() && !self.is_attempt() && self.steps.len() > self.given_steps()
+        self.is_exercise() && self.given.is_some() && !self.is_attempt() && self.has_solution()
     }
 
     /// Returns the exercise as students get it: without the steps after the given ones, and without written answers.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use raft_sim_classroom::exercise::first_wrong_rule;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
-use raft_sim_scenario::{Scenario, Step};
+use raft_sim_scenario::Scenario;
 
 use super::rule_task::attempt_with;
 use super::{Attempt, Standing, text as texts};
@@ -61,16 +61,8 @@ impl Attempt {
     /// Returns true if the run has a step, an answer or a rule of the reader.
     fn has_work(&self, opened: Option<&BuiltIn>) -> bool {
         let run = &self.run;
-        let has_answer = |step: &Step| {
-            let mut blank = step.clone();
-            blank.remove_answers();
-            blank != *step
-        };
         let has_other_rules = opened.map_or(run.is_attempt(), |opened| opened.scenario.rules != run.rules);
-
-        run.steps.len() > run.given_steps()
-            || run.steps.iter().any(has_answer)
-            || (!run.rules_to_write.is_empty() && has_other_rules)
+        run.has_solution() || (!run.rules_to_write.is_empty() && has_other_rules)
     }
 }
 

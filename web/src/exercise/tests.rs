@@ -164,6 +164,19 @@ fn a_half_typed_answer_is_in_the_run_and_leaves_its_question_open() {
 }
 
 #[test]
+fn a_link_has_the_written_answer_of_a_student_but_not_that_of_the_author() {
+    let task = "raft 1\ngoal no leader\ngiven 1\nwhen leader ask text \"Why?\"";
+    let author = opened(read(&format!("{task} = Its timer")));
+    assert_eq!(*author.shared_scenario(), read(task));
+    assert!(matches!(attempt(&author).shared(None), Shared::Exercise(_)));
+
+    let mut student = opened(read(task));
+    student.edit(Edit::Answer { text: "Its timer".into(), is_final: true });
+    assert!(format(&student.shared_scenario()).contains("\"Why?\" = Its timer\n"));
+    assert!(matches!(attempt(&student).shared(None), Shared::Unsolved(_)));
+}
+
+#[test]
 fn a_link_is_the_exercise_a_solution_or_an_attempt() {
     let built_in = BuiltIn { name: "majority", scenario: shipped("majority") };
     let mut playback = Playback::new(shipped("majority"));

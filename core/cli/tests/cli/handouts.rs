@@ -67,6 +67,14 @@ fn each_form_of_an_exercise_is_that_of_its_file_without_the_sample_solution() {
 }
 
 #[test]
+fn a_written_answer_is_a_sample_solution_even_without_steps() {
+    let task = "raft 1\ngoal no leader\ngiven 1\nwhen leader ask text \"Why?\"";
+    for command in ["link -", "export - --as report", "export - --as html --page PAGE"] {
+        assert!(outputs(command, &format!("{task} = Its timer")) == outputs(command, task), "{command}");
+    }
+}
+
+#[test]
 fn a_picture_has_its_link_unless_its_last_stop_is_a_question() {
     const STOPS: u64 = 3;
     for seed in 0..effort::runs(40) {

@@ -96,8 +96,10 @@ fn begins_attempt(previous: &Scenario, changed: &Scenario, cause: Cause) -> bool
         return false;
     }
 
+    // Without the record, a student's written answer would count as a sample solution.
+    let is_first_answer = cause == Cause::Action && changed.has_solution() && !previous.has_solution();
     let is_only_reworded = changed.steps.len() == previous.steps.len()
         && changed.rules == previous.rules
         && changed.fits(previous.given_line());
-    !is_only_reworded
+    is_first_answer || !is_only_reworded
 }
