@@ -57,6 +57,22 @@ test("on a slide, Page Up returns to the teacher's moment, and no further", asyn
   }
 });
 
+for (const hash of ["#tools&event=40", "#tools&at=1s", "#trial=batch"]) {
+  test(`Page Up at the moment that ${hash} opens asks the deck for its previous slide`, async (t) => {
+    // The page is its own deck, so it hears what it asks of one.
+    const listen = () => {
+      window.opener = window;
+      addEventListener("message", ({ data }) => (window.hasTurnedBack ||= data === '{"method":"prev"}'));
+    };
+    const query = "?embed=1&slide=1&clicker=1&controls=sandbox&poster=0";
+    const page = await openPage(t, { query, hash });
+    await until(page, "the moment opens", (now) => now.t > 0 && !now.playing);
+    await page.evaluate(listen);
+    await page.keyboard.press("PageUp");
+    await page.waitForFunction(() => window.hasTurnedBack);
+  });
+}
+
 test("a live run waits behind a blank screen, and plays on afterwards", async (t) => {
   const page = await openPage(t, { hash: "#tools&at=1s" });
   await button(page, "Present").click();

@@ -56,7 +56,7 @@ fn handle_key(page: Page, event: &KeyboardEvent) {
         // The audience must miss nothing, so the run waits. A story or a lesson goes on with the next click.
         let plays_on = page.playing.get_untracked() && !page.is_in_viewer() && !page.has_lesson();
         browser::set(&browser::root(), BLANK, if plays_on { WAS_PLAYING } else { "" });
-        page.pause();
+        page.pause_behind_dialog();
         return swallow(event);
     }
 

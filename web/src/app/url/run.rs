@@ -326,7 +326,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, whole: OpenRun) {
     apply_speed_and_selection(page, &view);
     page.update(|model| {
         model.is_untouched = !matches!(opening, Opening::Linked | Opening::Start);
-        model.opening_view = route.view;
+        model.opening_view = View { at: Some(model.playback.goal_or_now()), ..route.view };
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
 }

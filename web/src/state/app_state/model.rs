@@ -29,7 +29,7 @@ pub struct Model {
     /// The URL that opened the run, set by `app/url/run.rs`. It describes the run only while both have the same
     /// scenario.
     pub(crate) origin: Option<Origin>,
-    /// The moment that this URL has opened. Unlike `origin`, it outlasts the user's actions.
+    /// The moment that this URL has opened, always with its time. Unlike `origin`, it outlasts the user's actions.
     pub(crate) opening_view: View,
     /// The run before any edit, with which `Page::is_edited` compares. `None` after an edit that is not part of the run
     /// yet, such as a half-typed caption.
