@@ -59,6 +59,13 @@ async function reload(page) {
   await settled(page);
 }
 
+async function continueOnHomePage(page) {
+  await settled(page);
+  await loadAnew(page, openPage.server.url());
+  await page.locator(".resume").click();
+  await settled(page);
+}
+
 async function goBack(page) {
   await settled(page);
   await page.goBack();
@@ -210,11 +217,18 @@ test("Continue on the home page reopens a run on its program", async (t) => {
   await button(page, /^Write x/).click();
 
   for (let visits = 0; visits < 2; visits += 1) {
-    await loadAnew(page, openPage.server.url());
-    await page.locator(".resume").click();
-    await settled(page);
+    await continueOnHomePage(page);
     await expectProgram(page, 1);
   }
+});
+
+test("a second start of the program is no step for Undo", async (t) => {
+  const page = await openOnProgram(t);
+  await seek(page, 1_000);
+  await button(page, "Run on the servers").click();
+  await until(page, "the run starts again", (now) => now.t !== 1_000_000);
+  await undo(page);
+  await expectBuiltIn(page, 0);
 });
 
 test("a run that 0.2.0 has saved reopens on the stored program, with its branch", async (t) => {
@@ -297,11 +311,12 @@ test("the link of a story opens the viewer in a tab that runs a program, and Bac
   await expectProgram(page, 0);
 });
 
-test("the built-in Raft stands in for the program only while a rule is off, also after a reload", async (t) => {
+test("the built-in Raft stands in for the program only while a rule is off, also on a later visit", async (t) => {
   const page = await openOnProgram(t);
   await expectProgram(page, 0);
 
-  for (const meanwhile of [() => notice(page, "The servers now run the built-in Raft.").waitFor(), reload]) {
+  const readNotice = () => notice(page, "The servers now run the built-in Raft.").waitFor();
+  for (const meanwhile of [readNotice, reload, continueOnHomePage]) {
     await toggleOneVote(page);
     await meanwhile(page);
     await expectBuiltIn(page, 0);
@@ -310,6 +325,57 @@ test("the built-in Raft stands in for the program only while a rule is off, also
   }
   await undo(page);
   await expectBuiltIn(page, 0);
+});
+
+// ---- Two entries of the history with the same URL ------------------------------------------------------
+
+/** Crashes the leader in another branch, and returns to the first one at 1 s. */
+async function addBranch(page) {
+  await seek(page, 300);
+  await button(page, "Crash leader").click();
+  await takeOtherBranch(page);
+  await seek(page, 1_000);
+  await settled(page);
+}
+
+async function openWithWrite(t) {
+  const page = await openPage(t, { ...STILL, hash: CLUSTER });
+  await seek(page, 500);
+  await button(page, /^Write x/).click();
+  await seek(page, 1_000);
+  return page;
+}
+
+test("Back returns to the branches after the same moment was opened from Saved work", async (t) => {
+  const page = await openWithWrite(t);
+  await openSaved(page);
+  await save(page, "Mine");
+  await page.keyboard.press("Escape");
+  await addBranch(page);
+
+  await openSavedRun(page, "Mine");
+  for (const next of [() => page.goForward(), () => page.goForward().then(() => reload(page))]) {
+    await gone(button(page, "1 other branch"));
+    await goBack(page);
+    await button(page, "1 other branch").waitFor();
+    await next();
+  }
+  await goBack(page);
+  await button(page, "1 other branch").waitFor();
+});
+
+test("Back returns to the branches after their URL was pasted", async (t) => {
+  const page = await openWithWrite(t);
+  await addBranch(page);
+  const { hash } = new URL(page.url());
+
+  for (const pasted of ["#demo=leader-crash", hash]) {
+    await openLink(page, pasted);
+    await settled(page);
+  }
+  await goBack(page);
+  await goBack(page);
+  await button(page, "1 other branch").waitFor();
 });
 
 // ---- Rules ---------------------------------------------------------------------------------------------
@@ -418,7 +484,8 @@ for (const [where, size] of [
       await gone(editedNote(page));
     }
 
-    await editText(page, (text) => text.replace("seed 3", "seed 4"));
+    await page.locator("#undo").press("ControlOrMeta+Shift+Z");
+    await otherExercise(page).waitFor();
     await editedNote(page).waitFor();
     await reload(page);
     await editedNote(page).waitFor();
@@ -475,7 +542,7 @@ for (const [kind, goal] of [
   ["a rule to write", "goal rule majority"],
   ["a state to reach", "goal violated election-safety"],
 ]) {
-  test(`Start over returns the teacher's rule, also after a reload and from Saved work: ${kind}`, async (t) => {
+  test(`Start over returns the teacher's rule, also on a later visit: ${kind}`, async (t) => {
     const exercise = [
       "raft 1",
       "title Homework",
@@ -495,7 +562,7 @@ for (const [kind, goal] of [
       return text.match(/^rule .*/gm);
     };
 
-    for (const meanwhile of [settled, reload, () => saveAndReopen(page, "My attempt")]) {
+    for (const meanwhile of [settled, reload, continueOnHomePage, () => saveAndReopen(page, "My attempt")]) {
       await editRule(page, "majority", "1");
       // The keys of the page do not work in a field.
       await button(page, "Start over").focus();

@@ -18,7 +18,7 @@ import { keepStop } from "./lib/whiteboard.mjs";
 const openPage = pages({ before, after }, { fresh: true });
 
 const SANDBOX = { hash: "#tools&at=1s", stored: ["panel"], reducedMotion: "reduce" };
-const NO_WORK = ["panel", "layout", "last.watched", "exam.draft"];
+const NO_WORK = ["panel", "layout", "last.watched", "last.extras", "exam.draft"];
 const PROGRAM = '// Mine: "二"\n\tlet x;\n';
 
 /** Returns all stored values but those that are known to be no work, so a value that the backup forgets is among them. */

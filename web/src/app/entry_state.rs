@@ -28,7 +28,7 @@ fn state() -> JsValue {
 }
 
 /// Returns true if this tab has written the current entry, also before a reload. A typed or clicked URL has no state.
-pub fn is_own_entry() -> bool {
+fn is_own_entry() -> bool {
     text_in(&state()).is_some()
 }
 
@@ -51,7 +51,15 @@ fn extras_to_store(page: Page) -> Extras {
 
 /// Returns a number that changes with the extras of the open run, and is quick to compute.
 pub fn extras_digest(page: Page) -> u64 {
-    let Extras { name, branches, servers, role } = extras_to_store(page);
+    digest(extras_to_store(page))
+}
+
+/// Returns that number for the extras in the current entry; `None` if this tab has not written it.
+pub fn stored_digest() -> Option<u64> {
+    stored_extras().map(digest)
+}
+
+fn digest(Extras { name, branches, servers, role }: Extras) -> u64 {
     let others: Vec<_> = branches.iter().map(|branch| (&branch.name, branch.from, branch.end)).collect();
     Digest::of(&(name, others, servers.stored_name(), role.stored_name()))
 }

@@ -67,9 +67,11 @@ impl Entry {
     }
 }
 
-/// A run that the user has left, with the URL under which Back and Forward find it in the same tab.
+/// A run that the user has left, with the URL under which Back and Forward find it in the same tab. Two entries can
+/// have the same URL, and differ in their extras.
 struct LeftRun {
     fragment: String,
+    extras: u64,
     run: OpenRun,
 }
 
@@ -232,12 +234,18 @@ pub fn return_from_dialog(page: Page) -> bool {
 
 /// Returns the run that this tab has left at the current entry.
 pub fn left_run(page: Page) -> Option<OpenRun> {
-    let fragment = browser::fragment();
     // A URL without a fragment can mean another run by now.
-    if !entry_state::is_own_entry() || fragment.is_empty() {
-        return None;
-    }
-    history(page).left_runs.borrow().iter().rfind(|left| left.fragment == fragment).map(|left| left.run.clone())
+    let fragment = Some(browser::fragment()).filter(|fragment| !fragment.is_empty())?;
+    let extras = entry_state::stored_digest()?;
+
+    let runs = history(page).left_runs.borrow();
+    runs.iter().rfind(|left| left.fragment == fragment && left.extras == extras).map(|left| left.run.clone())
+}
+
+/// Returns true if the browser has gone to an entry with the same URL and other extras, which fires no `hashchange`.
+pub fn is_at_other_extras(page: Page) -> bool {
+    let entry = history(page).entry.borrow();
+    entry.fragment == browser::fragment() && entry_state::stored_digest().is_some_and(|extras| extras != entry.extras)
 }
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
@@ -305,8 +313,11 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     let base = href.split('#').next().unwrap_or_default();
     let (fragment, stored) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(base.len()));
 
+    let extras = entry_state::extras_digest(page);
+    let is_other_run = fragment != browser::fragment() || extras != history(page).entry.borrow().extras;
+
     // An iframe shares the history of its host, and must not add entries to it.
-    let pushes = mode == WriteMode::Push && fragment != browser::fragment() && browser::is_top();
+    let pushes = mode == WriteMode::Push && is_other_run && browser::is_top();
     let arguments = js_sys::Array::of3(&entry_state::of(page, stored), &"".into(), &[base, &fragment].concat().into());
     let method = js::function(&browser_history(), if pushes { "pushState" } else { "replaceState" });
     let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
@@ -317,7 +328,6 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     }
 
     let visit = page.visit.get_untracked();
-    let extras = entry_state::extras_digest(page);
     history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit, extras, has_not_opened: false });
     set_url_outdated(false);
 }
@@ -347,7 +357,8 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
 
 /// Remembers the open run under the URL of the current entry.
 fn keep_run(page: Page) {
-    let left = LeftRun { fragment: history(page).entry.borrow().fragment.clone(), run: page.read(Playback::open_run) };
+    let entry = history(page).entry.borrow();
+    let left = LeftRun { fragment: entry.fragment.clone(), extras: entry.extras, run: page.read(Playback::open_run) };
 
     let mut runs = history(page).left_runs.borrow_mut();
     if runs.len() == MAX_LEFT_RUNS {

@@ -53,6 +53,7 @@ const VALUES: &[(&str, Kind)] = &[
     ("practice", Work(Merge::FillIn)),
     ("homework", Work(Merge::FillIn)),
     ("last.watched", Local),
+    ("last.extras", Local),
     ("exam.draft", Local),
     ("exam.open", Local),
     ("public-url", Preference),

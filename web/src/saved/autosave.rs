@@ -5,19 +5,46 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::{format, parse};
 
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
 use crate::state::chapter_link;
-use crate::state::open_run::Servers;
+use crate::state::open_run::{Extras, Role, Servers};
 
 const LAST_KEY: &str = "last";
 /// A copy of the link if its run was only watched. Earlier releases store none, so their runs count as edited.
 const WATCHED_KEY: &str = "last.watched";
+/// The link, the servers and the role, one on each line, and then a student's exercise. Most runs need none of this.
+const EXTRAS_KEY: &str = "last.extras";
 
 /// Returns the stored link, if this version can open it.
 pub(super) fn link() -> Option<String> {
     Some(storage::read(&storage::usable_name(LAST_KEY, can_open)).text).filter(|link| !link.is_empty())
+}
+
+/// Returns the extras of the stored link. They have no branches, which could fill the storage.
+pub(super) fn extras(link: &str) -> Extras {
+    let stored = storage::read(EXTRAS_KEY).text;
+    let mut fields = stored.splitn(4, '\n');
+    let mut next = || fields.next().unwrap_or_default();
+
+    // An import or an earlier release replaces only the link.
+    if next() != link {
+        return Extras::default();
+    }
+    let (servers, role) = (Servers::of_stored(next()), next());
+    let exercise = parse(next()).ok().map(|parsed| parsed.scenario.into());
+    Extras { servers, role: Role::of_stored(role, exercise), ..Extras::default() }
+}
+
+fn store_extras(page: Page, link: &str) {
+    let Extras { name: _, branches: _, servers, role } = page.read(|playback| playback.open_run().extras);
+    let exercise = role.exercise().map(|exercise| format(exercise)).unwrap_or_default();
+    let stored = [link, servers.stored_name(), role.stored_name(), &exercise].join("\n");
+
+    let is_needed = servers != Servers::BuiltIn || !matches!(role, Role::Reader);
+    storage::replace(EXTRAS_KEY, is_needed.then_some(&stored));
 }
 
 /// Returns the stored link if the user has edited its run.
@@ -80,6 +107,7 @@ pub fn store(page: Page) {
     // If this fails, the next visit starts like the first one.
     storage::replace(&storage::usable_name(LAST_KEY, can_open), Some(&new_link));
     storage::replace(WATCHED_KEY, (!is_edited).then_some(&new_link));
+    store_extras(page, &new_link);
 }
 
 /// Returns the link that continues the open run; `None` if there is nothing to continue.

@@ -18,7 +18,6 @@ use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js};
 use crate::state::app_state::{Page, use_page};
 use crate::state::course::Course;
-use crate::state::open_run::Extras;
 use crate::state::tasks::Task;
 use crate::state::{chapter_link, lesson_text};
 use crate::text::common;
@@ -111,7 +110,7 @@ pub fn ContinueButton() -> impl IntoView {
         let description = t(describe_link(&link));
         let open = move |_| {
             last_run.set(None);
-            page.reopen(&link, Extras::default());
+            page.reopen(&link, autosave::extras(&link));
         };
         Some(view! {
             <button class=class title=t(texts::OFFER_TO_CONTINUE) on:click=open>

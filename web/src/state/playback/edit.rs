@@ -163,6 +163,9 @@ impl Playback {
     /// Makes an edit with all its repairs. The error says why the edit is impossible, and the run is then unchanged.
     pub fn apply(&mut self, edit: Edit) -> Result<Applied, Text> {
         let Treatment { cause, undo } = edit.treatment();
+        let restarts_program = matches!(edit, Edit::UseProgram) && self.has_live_program();
+        let undo = if restarts_program { UndoStep::None } else { undo };
+        let is_change = cause == Cause::Change || matches!(edit, Edit::Travel(Travel::Redo));
         let before = Checkpoint::of(self);
         if cause == Cause::Action {
             self.unfinished = None;
@@ -182,7 +185,7 @@ impl Playback {
             "the scenario disagrees with the servers or with its `supplied` line"
         );
 
-        let is_other_exercise = cause == Cause::Change && self.has_made_other_exercise(&before.run);
+        let is_other_exercise = is_change && self.has_made_other_exercise(&before.run);
         let replaced_future = (cause == Cause::Action && before.has_become_branch(self)).then(|| before.time());
         let is_undo_step = self.remember(before, cause, undo);
         Ok(Applied { is_undo_step, replaced_future, is_other_exercise })

@@ -18,11 +18,6 @@ pub(super) enum Move {
 }
 
 impl Playback {
-    /// Returns true if a move of the user goes on in a later frame.
-    pub fn has_unfinished_move(&self) -> bool {
-        self.unfinished.is_some()
-    }
-
     /// Returns true if a seek waits for the first answers of the user's program.
     pub fn is_starting(&self) -> bool {
         matches!(self.unfinished, Some(Move::Start(_)))

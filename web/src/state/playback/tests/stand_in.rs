@@ -113,7 +113,7 @@ pub fn settle(playback: &mut Playback) -> Option<SearchEnd> {
         let result = playback.continue_search();
         if playback.needs_program() {
             playback.edit(Edit::Answers(answered(playback.scenario(), playback.time_to_ask_for()).programs));
-        } else if playback.has_unfinished_move() {
+        } else if playback.unfinished.is_some() {
             continue;
         } else if result.is_none() && playback.lacks_history() {
             playback.extend_history(MAX_EVENTS_PER_SEEK);
