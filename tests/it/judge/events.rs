@@ -141,8 +141,11 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
         "{server} starts the time to live of {key} again: {time} from now." => {
             let (was, is) = both()?;
             let named = s.gap("key")?.as_str();
-            let (_, limit) = is.store()?.limits().find(|(key, _)| &***key == named)?;
-            is.leads() && !was.leads() && limit.ttl.to_string() == s.gap("time")?.as_str()
+            let time = s.gap("time")?.as_str();
+            // The event of an election can also apply entries: before the win in Multi-Paxos, and after it in a
+            // cluster of one.
+            let mut limits = was.store()?.limits().chain(is.store()?.limits());
+            is.leads() && !was.leads() && limits.any(|(key, limit)| &**key == named && limit.ttl.to_string() == time)
         }
 
         // Clients.

@@ -1,6 +1,6 @@
 //! The facts of the cluster: the majority of an island, the copies of an entry, and the word "committed".
 
-use raft_core::{Entry, Index, Log, Membership, Position, ServerId};
+use raft_core::{Entry, Index, Log, Membership, Payload, Position, ServerId};
 use raft_sim::scenario::Protocol;
 use raft_sim::world::node_host::Server;
 use raft_sim_picture::marks::{Group, Mark, Subject};
@@ -63,11 +63,21 @@ pub fn check_under_logs(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler)
     findings.check("the picture tells a recent loss", shown.is_some() || !is_recent, &lost);
     if let Some((label, _)) = shown {
         let words = |index: &Index| caption(case.world.checker().committed_entry(*index).unwrap());
-        let is_right =
+        let names_one =
             lost.iter().any(|index| abbreviates(&label.words, &format!("{} was committed, and is lost", words(index))));
+        let is_right = names_one || counts_lost_writes(case, &label.words, &lost);
         findings.see("a lost entry");
         findings.check("a lost entry was committed, and no server has it", is_right, &(&label.words, &lost));
     }
+}
+
+/// Returns true if words give the number of the clients' writes among lost entries, or a lower one with a plus.
+fn counts_lost_writes(case: &Case<'_>, words: &str, lost: &[Index]) -> bool {
+    let entries = lost.iter().map(|index| case.world.checker().committed_entry(*index).unwrap());
+    let writes =
+        entries.filter(|entry| matches!(entry.payload, Payload::Command(_)) && caption(entry) != "_=_").count();
+    let says = |number: String| abbreviates(words, &format!("{number} committed writes are lost"));
+    says(writes.to_string()) || (2..=writes).any(|least| says(format!("{least}+")))
 }
 
 fn check_count(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler, (group, y): (&Group, f64), at: Position) {
