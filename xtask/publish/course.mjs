@@ -1,7 +1,7 @@
 // The course as an essay, with a page for each part and language. Its prose is in the lines "#>" of the lessons, beside the claims that check the
 // runs. Its stills, titles and rules are those that the playground shows.
 
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { launch, open } from "../built-page/browser.mjs";
@@ -34,7 +34,7 @@ export async function writeCourse(folder, files) {
     const found = await problems();
     if (found.length > 0) throw new Error(`the course had problems:\n${found.join("\n")}`);
     await close();
-    for (const [part, file] of pages.entries()) writeFileSync(join(folder, "course", file), pageOfPart(walked, part, lang, files, tableOf(folder, lang)));
+    for (const [part, file] of pages.entries()) writeFileSync(join(folder, "course", file), pageOfPart(walked, part, lang, files, tableOf(lang)));
   };
   await Promise.all(Object.entries(LANGUAGES).map(write));
   await browser.close();
@@ -146,14 +146,13 @@ function chapterOf({ name, title, stops, essay, rule, level, summary }, lang, ta
 
 const summaryOf = ({ heading, rest, table }) => `<h2 id="summary"><a href="#summary">${escaped(heading)}</a></h2>\n${table}\n<p>${escaped(rest)}</p>`;
 
-/** Returns the texts of a language, each followed by its translation: those of a built page, and those of the essay. */
-function tableOf(folder, lang) {
+/** Returns the texts of a language, each followed by its translation: those of the page, and those of the essay. */
+function tableOf(lang) {
   if (lang === "en") return [];
-  const version = readdirSync(folder).find((name) => name.startsWith("playground-"));
-  const ofPage = [`${lang}.txt`, `${lang}.scenarios.txt`].flatMap((file) => readFileSync(join(folder, version, "lang", file), "utf8").split("\n"));
+  const catalogs = [`lang/${lang}.po`, `course/essay.${lang}.po`].map((path) => readFileSync(source(path), "utf8"));
   // An editor of catalogs breaks a long string into several, each on its own line.
-  const catalog = readFileSync(source(`course/essay.${lang}.po`), "utf8").replace(/"\r?\n"/g, "");
-  return [...ofPage, ...Array.from(catalog.matchAll(/^msg(?:id|str) (".*")/gm), ([, text]) => JSON.parse(text))];
+  const entries = catalogs.join("\n").replace(/"\r?\n"/g, "");
+  return Array.from(entries.matchAll(/^msg(?:id|str) (".*")/gm), ([, text]) => JSON.parse(text));
 }
 
 const translated = (text, table) => (table.includes(text) && table[table.indexOf(text) + 1]) || text;

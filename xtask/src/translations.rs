@@ -2,10 +2,14 @@
 //!
 //! A table is smaller than its catalog and needs no parser in the page: `web/src/text/table.rs` describes the format.
 
+#[path = "../../web/src/text/table/key.rs"]
+mod key;
+
 use std::path::{Path, PathBuf};
 
 use polib::catalog::Catalog;
 
+use self::key::key;
 use crate::run::{Outcome, cargo, command, root, run};
 use crate::{files, system};
 
@@ -75,7 +79,12 @@ fn tables(catalog: &Catalog) -> Outcome<(String, String)> {
         // An entry lists the files that use it, and code comes first. So the first file tells if any code uses it.
         let first = entry.source().split_whitespace().next().unwrap_or_default();
         let table = if first.ends_with(".raft") || first.ends_with(".txt") { &mut scenarios } else { &mut page };
-        table.extend([english, "\n", translation, "\n\n"]);
+
+        // The scripts find their few texts before the page has loaded, and know no keys.
+        let is_of_script = entry.source().split_whitespace().any(|file| file.ends_with(".js"));
+        let key = key(english);
+        let name = if is_of_script || english.len() <= key.len() { english } else { &key };
+        table.extend([name, "\n", translation, "\n\n"]);
     }
     Ok((page, scenarios))
 }
@@ -98,6 +107,14 @@ mod tests {
             "msgid \"Crash\"\nmsgstr \"\"",
         ]);
         assert_eq!(tables, Ok(("Play\nStart\n\n".into(), "A vote\nEine Stimme\n\n".into())));
+    }
+
+    #[test]
+    fn a_long_text_gets_its_key_unless_a_script_uses_it() {
+        let row =
+            |file| tables_of(&[&format!("#: {file}\nmsgid \"Loading the page\"\nmsgstr \"Laden\"")]).expect("tables").0;
+        assert_eq!(row("view.rs"), format!("{}\nLaden\n\n", key("Loading the page")));
+        assert_eq!(row("view.rs www/boot.js"), "Loading the page\nLaden\n\n");
     }
 
     #[test]

@@ -74,7 +74,7 @@ pub fn ChapterEssay() -> impl IntoView {
 
     let content = move || {
         let lesson = page.lesson.get()?;
-        let table = translation.get().and_then(|text| Table::read(&text, None).ok());
+        let table = translation.get().and_then(|text| Table::read(&text, None));
 
         let paragraph = |(subject, english): (Subject, &'static str)| {
             let text = match &table {

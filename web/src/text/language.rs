@@ -211,7 +211,7 @@ async fn load_tables(tag: &str) -> Option<String> {
 
 /// Switches to a language with the text of its table. One that lacks a valid table falls back to English.
 fn activate(tag: &str, table: Option<&str>) {
-    let table = table.and_then(|text| Table::read(text, Some(plural)).ok());
+    let table = table.and_then(|text| Table::read(text, Some(plural)));
     let is_translated = table.is_some() || tag == MIRRORED;
     IS_TRANSLATED.set(is_translated);
     TRANSLATOR.set(Translator { table, ..Translator::default() });

@@ -2,52 +2,45 @@
 //! catalog in `www/lang`.
 //!
 //! ```text
-//! # A comment.
 //! {server} is the leader of term {term}.
 //! {server} 是任期 {term} 的领导者。
 //! ```
 //!
 //! A row is two lines. An empty line ends it. The first line is the text or the template of the source, letter by
-//! letter. The second may have its gaps in any order. `{n|one:…|other:…}` picks by the plural form that the language
-//! has for the number in the gap `n`.
+//! letter, or its [`key()`]. The second may have its gaps in any order. `{n|one:…|other:…}` picks by the plural form
+//! that the language has for the number in the gap `n`.
+
+mod key;
 
 use std::collections::HashMap;
 
 use raft_sim_scenario::text::{Form, Piece, Text, argument, capital, pieces};
 
+use self::key::key;
+
 /// The translations of one language.
 #[derive(Debug, Default)]
 pub struct Table {
-    /// The translation of each English text or template.
+    /// The translation of each English text, template or key.
     rows: HashMap<String, String>,
     /// Returns the plural category of a number, such as `one` or `other`.
     plural: Option<fn(u64) -> String>,
 }
 
 impl Table {
-    /// Parses a table. An error contains its line. Of two rows for one text, the last one counts.
-    pub fn read(text: &str, plural: Option<fn(u64) -> String>) -> Result<Table, String> {
+    /// Parses a table. Returns `None` if a row lacks its translation. Of two rows for one text, the last one counts.
+    pub fn read(text: &str, plural: Option<fn(u64) -> String>) -> Option<Table> {
         let mut rows = HashMap::new();
-        let mut lines = text.lines().enumerate();
-        while let Some((_, english)) = lines.next() {
-            if english.is_empty() || english.starts_with("# ") {
-                continue;
-            }
-
-            let Some((index, line)) = lines.next() else {
-                return Err(format!("at the end: a translation is missing: {english}"));
-            };
-            let error = |what: &str| Err(format!("line {}: {what}: {line}", index + 1));
-            if line.is_empty() {
-                return error("a translation is missing above");
-            }
-            if !uses_only_gaps_of(line, english) {
-                return error("it has a gap that the line above does not have");
-            }
-
-            rows.insert(english.to_owned(), line.to_owned());
+        let mut lines = text.lines();
+        while let Some(english) = lines.find(|line| !line.is_empty()) {
+            let translation = lines.next().filter(|line| !line.is_empty())?;
+            rows.insert(english.to_owned(), translation.to_owned());
         }
-        Ok(Table { rows, plural })
+        Some(Table { rows, plural })
+    }
+
+    fn row(&self, english: &str) -> Option<&str> {
+        self.rows.get(english).or_else(|| self.rows.get(&key(english))).map(String::as_str)
     }
 
     /// Returns a text in this language. A text without a row stays in English.
@@ -56,7 +49,7 @@ impl Table {
             Form::Verbatim => text.as_str().to_owned(),
             Form::Words => self.look_up(text),
             // A template without a row stays in English with all its arguments, except if it only joins them.
-            Form::Template(template, _) if !self.rows.contains_key(*template) && has_words(template) => {
+            Form::Template(template, _) if self.row(template).is_none() && has_words(template) => {
                 text.as_str().to_owned()
             }
             Form::Template(template, arguments) => self.fill(template, arguments),
@@ -71,7 +64,7 @@ impl Table {
     /// Translates a text without gaps, and keeps the whitespace around it.
     fn look_up(&self, text: &str) -> String {
         let trimmed = text.trim();
-        let Some(translation) = self.rows.get(trimmed) else {
+        let Some(translation) = self.row(trimmed) else {
             return text.to_owned();
         };
 
@@ -82,7 +75,7 @@ impl Table {
     /// Translates a template, and fills its gaps with the translated arguments.
     fn fill(&self, template: &str, arguments: &[Text]) -> String {
         let argument = |name: &str| argument(template, arguments, name);
-        let row = self.rows.get(template).map_or(template, String::as_str);
+        let row = self.row(template).unwrap_or(template);
 
         let say = |piece| match piece {
             Piece::Words(words) => words.to_owned(),
@@ -116,20 +109,6 @@ fn join(text: String, next: String) -> String {
 
 fn has_words(template: &str) -> bool {
     pieces(template).any(|piece| matches!(piece, Piece::Words(words) if words.contains(char::is_alphabetic)))
-}
-
-fn gaps(template: &str) -> impl Iterator<Item = &str> {
-    pieces(template).filter_map(|piece| match piece {
-        Piece::Gap(name) => Some(name),
-        Piece::Words(_) => None,
-    })
-}
-
-fn uses_only_gaps_of(translation: &str, english: &str) -> bool {
-    gaps(translation).all(|gap| {
-        let name = gap.split_once('|').map_or(gap, |(name, _)| name);
-        gaps(english).any(|known| known == name)
-    })
 }
 
 /// Returns a text in an artificial right-to-left language. It shows texts that are not translated, and parts of the

@@ -77,7 +77,7 @@ pub fn columns(table: &str) -> String {
         let follows_text = texts.len() > translations.len();
         if follows_text {
             translations.push(line);
-        } else if !line.is_empty() && !line.starts_with("# ") {
+        } else if !line.is_empty() {
             texts.push(line);
         }
     }

@@ -1,5 +1,6 @@
 //! Tests of the table format, and of the catalogs in `www/lang`.
 
+use std::collections::HashSet;
 use std::fs;
 use std::path::Path;
 
@@ -8,7 +9,7 @@ use raft_sim_scenario::text;
 
 use super::*;
 
-const TABLE: &str = "# A comment.\nCrash\n崩溃\n\n{leader} leads term {term}.\n任期 {term} 的领导者是 {leader}。\n\n{what}, because {why}.\n因为{why}，所以{what}。\n\nnobody leads\n无人领导\n\n{n} servers\n{n} {n|one:server|other:台服务器}\n";
+const TABLE: &str = "Crash\n崩溃\n\n{leader} leads term {term}.\n任期 {term} 的领导者是 {leader}。\n\n{what}, because {why}.\n因为{why}，所以{what}。\n\nnobody leads\n无人领导\n\n{n} servers\n{n} {n|one:server|other:台服务器}\n";
 
 fn table() -> Table {
     Table::read(TABLE, Some(|n| if n == 1 { "one" } else { "other" }.into())).expect("a table")
@@ -42,11 +43,15 @@ fn plurals_are_those_of_the_language() {
 }
 
 #[test]
-fn an_error_in_a_table_names_its_line() {
-    let wrong = |text| Table::read(text, None).expect_err("wrong");
-    assert!(wrong("Crash\n").contains("missing: Crash"));
-    assert!(wrong("Crash\n\n").starts_with("line 2"));
-    assert!(wrong("{a} leads\n{b} 领导\n").starts_with("line 2"));
+fn a_row_can_have_the_key_of_its_text() {
+    // The hash is a test vector of FNV-1a.
+    let table = Table::read("=6bf9cf968\n崩溃\n", None).expect("a table");
+    assert_eq!(table.say(&"foobar".into()), "崩溃");
+}
+
+#[test]
+fn a_table_that_is_cut_off_is_refused() {
+    assert!(Table::read("Crash\n", None).is_none() && Table::read("Crash\n\nPlay\n", None).is_none());
 }
 
 /// Returns each English text of a catalog with its translation.
@@ -64,18 +69,31 @@ impl Table {
     }
 }
 
-/// A table with an error would leave the whole page in English.
+fn gaps(template: &str) -> impl Iterator<Item = &str> {
+    pieces(template).filter_map(|piece| match piece {
+        Piece::Gap(name) => Some(name),
+        Piece::Words(_) => None,
+    })
+}
+
+fn uses_only_gaps_of(translation: &str, english: &str) -> bool {
+    gaps(translation).all(|gap| {
+        let name = gap.split_once('|').map_or(gap, |(name, _)| name);
+        gaps(english).any(|known| known == name)
+    })
+}
+
 #[test]
-fn each_translation_is_a_valid_row() {
+fn each_translation_has_its_own_key_and_only_the_gaps_of_its_text() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/lang");
     let files = fs::read_dir(folder).expect("the catalogs").flatten().map(|entry| entry.path());
     let catalogs: Vec<_> = files.filter(|file| file.extension() == Some("po".as_ref())).collect();
     assert!(!catalogs.is_empty());
     for file in catalogs {
+        let mut keys = HashSet::new();
         for (english, translation) in translations(&file) {
-            let table = Table::read(&format!("{english}\n{translation}"), None);
-            let table = table.unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-            assert_eq!(table.rows.get(&english), Some(&translation), "{}", file.display());
+            assert!(keys.insert(key(&english)), "another text has the same key, so reword this one: {english}");
+            assert!(uses_only_gaps_of(&translation, &english), "{}: {translation}", file.display());
         }
     }
 }
