@@ -90,6 +90,12 @@ const NOT_IN_RUNS: &[(&str, &[&str])] = &[
             "{leader} steps down, without",
             "Leader {leader} changes",
             "{server} becomes the leader of term {term}.",
+            "The program ",
+            "The reports of the program",
+            "The search found no restart",
+            "{server} has applied entries up to",
+            "{server} has applied no entry",
+            "{server} has not applied entry {index} for",
         ],
     ),
     (
