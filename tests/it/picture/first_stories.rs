@@ -204,3 +204,16 @@ fn the_key_does_not_turn_a_majority_into_a_majority_stored() {
         assert!(key.iter().all(|key| reading::texts(key, "") != ["stored"]));
     }
 }
+
+#[test]
+fn the_key_of_a_low_picture_with_many_walls_is_in_no_row() {
+    let mut keys = 0;
+    for drawn in pictures("demo=figure-8", (624.0, 238.0)) {
+        for key in groups_of(&drawn, |subject| subject == Subject::Part("legend")) {
+            keys += usize::from(!key.marks.is_empty());
+            // The lowest row has 24 px.
+            assert!(drawn.seating.servers.iter().all(|seat| (seat.at.y - key.at.y).abs() > 12.0), "{:?}", key.at);
+        }
+    }
+    assert!(keys > 0);
+}

@@ -101,8 +101,6 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
         return;
     }
 
-    // A low picture has no line for the key, which then uses what is free under the rows.
-    let y = sheet.seating.legend_y.unwrap_or(sheet.seating.height - 11.0);
     let mut items = if sheet.moment.mechanisms.has_basic_key {
         Vec::from([
             item(Sign::Entry(EntryState::Stored), text::STORED),
@@ -118,14 +116,27 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
         items.push(item(Sign::Nothing, text!("circle: applied value")));
         items.push(item(Sign::Nothing, text!("row of dots: votes")));
     }
-    draw_line(sheet, items, y);
+    draw_line(sheet, items, main_line(sheet));
 
     if is_on_lease_axis(sheet)
-        && let Some((grid, island)) = grid.zip(sheet.seating.islands.last())
+        && let Some((grid, y)) = grid.zip(lowest_foot_line(sheet))
     {
         let items = log_items(sheet, grid);
-        draw_line(sheet, items, island.rows_bottom + island.foot - FOOT_INSET);
+        draw_line(sheet, items, y);
     }
+}
+
+/// Returns the y coordinate of the key. A low picture has no line for it, so it uses what is free under the rows.
+fn main_line(sheet: &Sheet<'_>) -> f64 {
+    let seating = &sheet.seating;
+    let ends_with_row = !is_on_lease_axis(sheet) && seating.islands.last().is_some_and(|island| !island.has_foot());
+    seating.legend_y.or(lowest_foot_line(sheet).filter(|_| ends_with_row)).unwrap_or(seating.height - 11.0)
+}
+
+/// Returns the y coordinate of the lowest line under a row. Of many islands, only the largest has one.
+fn lowest_foot_line(sheet: &Sheet<'_>) -> Option<f64> {
+    let island = sheet.seating.islands.iter().rfind(|island| island.has_foot())?;
+    Some(island.rows_bottom + island.foot - FOOT_INSET)
 }
 
 /// Returns true if the messages or links have a sign that the key of a moving picture does not explain.
