@@ -4,12 +4,15 @@
 
 #[path = "../../web/src/text/table/key.rs"]
 mod key;
+#[path = "../../core/scenario/src/hasher/stable.rs"]
+mod stable;
 
 use std::path::{Path, PathBuf};
 
 use polib::catalog::Catalog;
 
 use self::key::key;
+use self::stable::stable_hash;
 use crate::run::{Outcome, cargo, command, root, run};
 use crate::{files, system};
 

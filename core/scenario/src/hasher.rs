@@ -1,6 +1,10 @@
 //! A digest that is the same on every machine: native or wasm, debug or release.
 
+mod stable;
+
 use core::hash::{Hash, Hasher};
+
+pub use self::stable::stable_hash;
 
 const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
@@ -79,14 +83,4 @@ impl Hasher for Digest {
     fn write_isize(&mut self, n: isize) {
         self.word(n as i64 as u64);
     }
-}
-
-/// FNV-1a. Links and the wordings of the library store it, so it must never change.
-pub const fn stable_hash(mut text: &[u8]) -> u32 {
-    let mut hash: u32 = 0x811c_9dc5;
-    while let [byte, rest @ ..] = text {
-        hash = (hash ^ *byte as u32).wrapping_mul(0x0100_0193);
-        text = rest;
-    }
-    hash
 }

@@ -14,6 +14,7 @@ mod key;
 
 use std::collections::HashMap;
 
+use raft_sim_scenario::hasher::stable_hash;
 use raft_sim_scenario::text::{Form, Piece, Text, argument, capital, pieces};
 
 use self::key::key;
