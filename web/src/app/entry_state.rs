@@ -49,17 +49,13 @@ fn extras_to_store(page: Page) -> Extras {
     if is_hidden || extras.servers == Servers::Recording { Extras::default() } else { extras }
 }
 
-/// Returns a number that changes with the extras of the open run, and is quick to compute.
+/// Returns the [`digest`] of the open run's extras.
 pub fn extras_digest(page: Page) -> u64 {
-    digest(extras_to_store(page))
+    digest(&extras_to_store(page))
 }
 
-/// Returns that number for the extras in the current entry; `None` if this tab has not written it.
-pub fn stored_digest() -> Option<u64> {
-    stored_extras().map(digest)
-}
-
-fn digest(Extras { name, branches, servers, role }: Extras) -> u64 {
+/// Returns a number that changes with the extras, and is quick to compute.
+pub fn digest(Extras { name, branches, servers, role }: &Extras) -> u64 {
     let others: Vec<_> = branches.iter().map(|branch| (&branch.name, branch.from, branch.end)).collect();
     Digest::of(&(name, others, servers.stored_name(), role.stored_name()))
 }

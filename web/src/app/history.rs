@@ -19,7 +19,7 @@ use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::Page;
-use crate::state::open_run::OpenRun;
+use crate::state::open_run::{Extras, OpenRun};
 use crate::state::playback::Playback;
 
 /// The milliseconds of quiet after which a series of changes is written. Browsers limit the rate of these writes.
@@ -232,11 +232,11 @@ pub fn return_from_dialog(page: Page) -> bool {
     true
 }
 
-/// Returns the run that this tab has left at the current entry.
-pub fn left_run(page: Page) -> Option<OpenRun> {
+/// Returns the run that this tab has left at the current entry, which has these extras.
+pub fn left_run(page: Page, stored: &Extras) -> Option<OpenRun> {
     // A URL without a fragment can mean another run by now.
     let fragment = Some(browser::fragment()).filter(|fragment| !fragment.is_empty())?;
-    let extras = entry_state::stored_digest()?;
+    let extras = entry_state::digest(stored);
 
     let runs = history(page).left_runs.borrow();
     runs.iter().rfind(|left| left.fragment == fragment && left.extras == extras).map(|left| left.run.clone())
@@ -245,7 +245,8 @@ pub fn left_run(page: Page) -> Option<OpenRun> {
 /// Returns true if the browser has gone to an entry with the same URL and other extras, which fires no `hashchange`.
 pub fn is_at_other_extras(page: Page) -> bool {
     let entry = history(page).entry.borrow();
-    entry.fragment == browser::fragment() && entry_state::stored_digest().is_some_and(|extras| extras != entry.extras)
+    entry.fragment == browser::fragment()
+        && entry_state::stored_extras().is_some_and(|stored| entry_state::digest(&stored) != entry.extras)
 }
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
