@@ -38,7 +38,7 @@ impl Page {
             self.experiment();
         }
 
-        let cause = edit.cause();
+        let cause = self.read(|playback| edit.cause(playback));
         let is_supply = matches!(edit, Edit::SupplyFromLibrary);
         let is_travel = matches!(edit, Edit::Travel(_));
         let before = self.scenario();

@@ -117,6 +117,8 @@ pub enum Cause {
 struct Treatment {
     cause: Cause,
     undo: UndoStep,
+    /// True if the user must be told when it turns their exercise into another one.
+    reports_other_exercise: bool,
 }
 
 /// The consequences of an edit that the user must be told.
@@ -132,15 +134,17 @@ pub struct Applied {
 
 impl Edit {
     /// Returns its meaning.
-    pub fn cause(&self) -> Cause {
-        self.treatment().cause
+    pub fn cause(&self, playback: &Playback) -> Cause {
+        self.treatment(playback).cause
     }
 
-    fn treatment(&self) -> Treatment {
+    fn treatment(&self, playback: &Playback) -> Treatment {
         let (cause, undo) = match self {
             Edit::Act(_) | Edit::LetFlow | Edit::Wait(_) | Edit::AddStop(_) => (Cause::Action, UndoStep::Own),
             Edit::Replace(_) | Edit::Type(_) | Edit::Rules { .. } | Edit::Variant(_) => (Cause::Change, UndoStep::Own),
             Edit::Title(_) | Edit::Caption(..) | Edit::TypedCaptions(_) => (Cause::Change, UndoStep::Own),
+            // A second start of the program leaves nothing to return to.
+            Edit::UseProgram if playback.has_live_program() => (Cause::Change, UndoStep::None),
             Edit::UseProgram => (Cause::Change, UndoStep::Own),
             Edit::TakeBranch(_) => (Cause::Return, UndoStep::Own),
             // Their fields save while the user types.
@@ -155,17 +159,16 @@ impl Edit {
             Edit::SupplyFromLibrary | Edit::SupplyAll | Edit::ShowEverything => (Cause::Page, UndoStep::None),
             Edit::DefaultToProgram | Edit::Answers(_) | Edit::NewProgram(_) => (Cause::Page, UndoStep::None),
         };
-        Treatment { cause, undo }
+        // Redo makes a change once more.
+        let reports_other_exercise = cause == Cause::Change || matches!(self, Edit::Travel(Travel::Redo));
+        Treatment { cause, undo, reports_other_exercise }
     }
 }
 
 impl Playback {
     /// Makes an edit with all its repairs. The error says why the edit is impossible, and the run is then unchanged.
     pub fn apply(&mut self, edit: Edit) -> Result<Applied, Text> {
-        let Treatment { cause, undo } = edit.treatment();
-        let restarts_program = matches!(edit, Edit::UseProgram) && self.has_live_program();
-        let undo = if restarts_program { UndoStep::None } else { undo };
-        let is_change = cause == Cause::Change || matches!(edit, Edit::Travel(Travel::Redo));
+        let Treatment { cause, undo, reports_other_exercise } = edit.treatment(self);
         let before = Checkpoint::of(self);
         if cause == Cause::Action {
             self.unfinished = None;
@@ -185,7 +188,7 @@ impl Playback {
             "the scenario disagrees with the servers or with its `supplied` line"
         );
 
-        let is_other_exercise = is_change && self.has_made_other_exercise(&before.run);
+        let is_other_exercise = reports_other_exercise && self.has_made_other_exercise(&before.run);
         let replaced_future = (cause == Cause::Action && before.has_become_branch(self)).then(|| before.time());
         let is_undo_step = self.remember(before, cause, undo);
         Ok(Applied { is_undo_step, replaced_future, is_other_exercise })
