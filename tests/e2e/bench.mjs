@@ -460,7 +460,7 @@ function afterHour(from, act) {
     await command(page, "seek", { t: end });
     await until(page, "the end of the hour", ({ t }) => t === end, 600_000);
     console.log(`  the hour was seen after ${((Date.now() - began) / 1_000).toFixed(1)} s`);
-    console.log(`  all of WebAssembly's memory is ${(await weigh(page)).wasm.toFixed(0)} MB; promised for the history 64 MB`);
+    console.log(`  all of WebAssembly's memory is ${(await weigh(page)).wasm.toFixed(0)} MB, of which \`bench history wasm\` measures the history`);
     await page.evaluate(drag, moments(20));
     await act(page);
   });
