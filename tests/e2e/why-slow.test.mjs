@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, openSettings, play, scenario, state } from "./lib/play.mjs";
+import { weigh, weighed } from "./lib/memory.mjs";
+import { button, command, openSettings, play, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -112,4 +113,26 @@ test("the link stays in view on a small phone with Settings open", async (t) => 
   assert.ok(link);
   await page.mouse.click(link.x + link.width / 2, link.y + link.height / 2);
   await page.getByText("The cluster commits 50 of 200 writes/s, because").first().waitFor(WAIT);
+});
+
+test("a heavy load whose writes overtake each other at a blocking disk keeps the page's memory small", async (t) => {
+  const text = `raft 1
+set ordered-links on
+set latency 1ms
+set fsync 1ms
+set disk-blocks on
+set snapshot-every 10000
+set replication pipelined
+set window 64
+set load 15000/s
+at 0ms timeout S1
+`;
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools`, prepare: weighed, paused: true });
+  await command(page, "seek", { t: 6_000_000 });
+  await until(page, "the sixth second", ({ t }) => t === 6_000_000, WAIT.timeout);
+  assert.ok((await state(page)).servers.some(({ commit }) => commit > 80_000));
+
+  // Anything that each keyframe keeps for each write needs twice as much by now.
+  const { wasm } = await weigh(page);
+  assert.ok(wasm < 130, `${wasm} MB`);
 });

@@ -16,11 +16,14 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::ops::Range;
 
+use raft_core::Chunked;
+
 /// The tree of the commits.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Lineage {
-    /// In the order of their commits. Each ends where the next one starts.
-    chains: Arc<Vec<Chain>>,
+    /// In the order of their commits. Each ends where the next one starts. Each refused or overtaken write starts one,
+    /// also in a safe run, so the copies of a run must share them.
+    chains: Chunked<Chain>,
     /// The number of the last commit.
     last: u64,
     head: u64,
@@ -58,7 +61,7 @@ impl Lineage {
         let is_next_in = |chain: &Chain| chain.first_serial + (number - chain.first) == serial;
         let extends_last_chain = self.head == self.last && self.chains.last().is_some_and(is_next_in);
         if !extends_last_chain {
-            Arc::make_mut(&mut self.chains).push(Chain { first: number, first_serial: serial, parent: self.head });
+            self.chains.push(Chain { first: number, first_serial: serial, parent: self.head });
         }
 
         self.last = number;
@@ -67,17 +70,21 @@ impl Lineage {
 
     /// Finds the head and the overwritten commits for another leader.
     pub(super) fn follow(&mut self, leader: &LeaderWrites) {
-        let in_log = Vec::from_iter(leader.in_log.iter().filter_map(|serial| self.commit_of(*serial)));
+        let chains = Vec::from_iter(self.chains.iter());
+        let parent = |commit| parent(&chains, commit);
+        let commit_of = |serial| commit_of(&chains, self.end(), serial);
+
+        let in_log = Vec::from_iter(leader.in_log.iter().filter_map(|serial| commit_of(*serial)));
         // The log comes first, because a server keeps its state machine when its log is overwritten.
         let last_in_snapshot = match (leader.applied, in_log.first()) {
             (None, _) => 0,
-            (Some(_), Some(first)) => self.parent(*first),
-            (Some(applied), None) => self.commit_of(applied).unwrap_or(self.head),
+            (Some(_), Some(first)) => parent(*first),
+            (Some(applied), None) => commit_of(applied).unwrap_or(self.head),
         };
         self.head = in_log.last().copied().unwrap_or(last_in_snapshot);
 
         let mut survives = vec![false; self.end() as usize];
-        let in_snapshot = core::iter::successors(Some(last_in_snapshot), |&it| (it > 0).then(|| self.parent(it)));
+        let in_snapshot = core::iter::successors(Some(last_in_snapshot), |&it| (it > 0).then(|| parent(it)));
         for commit in in_snapshot.chain(in_log) {
             survives[commit as usize] = true;
         }
@@ -91,24 +98,24 @@ impl Lineage {
         }
         self.overwritten = Arc::new(overwritten);
     }
+}
 
-    fn parent(&self, commit: u64) -> u64 {
-        let starts_chain = self.chains.binary_search_by_key(&commit, |chain| chain.first);
-        starts_chain.map_or(commit - 1, |index| self.chains[index].parent)
-    }
+fn parent(chains: &[&Chain], commit: u64) -> u64 {
+    let starts_chain = chains.binary_search_by_key(&commit, |chain| chain.first);
+    starts_chain.map_or(commit - 1, |index| chains[index].parent)
+}
 
-    fn commit_of(&self, serial: u64) -> Option<u64> {
-        let mut end = self.end();
-        for chain in self.chains.iter().rev() {
-            if let Some(offset) = serial.checked_sub(chain.first_serial)
-                && offset < end - chain.first
-            {
-                return Some(chain.first + offset);
-            }
-            end = chain.first;
+/// Returns the commit of a write. `end` is the number of the next commit.
+fn commit_of(chains: &[&Chain], mut end: u64, serial: u64) -> Option<u64> {
+    for chain in chains.iter().rev() {
+        if let Some(offset) = serial.checked_sub(chain.first_serial)
+            && offset < end - chain.first
+        {
+            return Some(chain.first + offset);
         }
-        None
+        end = chain.first;
     }
+    None
 }
 
 #[cfg(test)]
