@@ -127,7 +127,11 @@ set window 64
 set load 15000/s
 at 0ms timeout S1
 `;
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools`, prepare: weighed, paused: true });
+  const page = await openPage(t, {
+    hash: `#text=${encodeURIComponent(text)}&in=tools`,
+    prepare: weighed,
+    paused: true,
+  });
   await command(page, "seek", { t: 6_000_000 });
   await until(page, "the sixth second", ({ t }) => t === 6_000_000, WAIT.timeout);
   assert.ok((await state(page)).servers.some(({ commit }) => commit > 80_000));
