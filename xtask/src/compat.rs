@@ -31,7 +31,12 @@ struct Version {
 const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
 const WITH_TRIALS: &[&str] = &["www/course/lessons", "core/library/levels", "core/library/trials"];
 
-const VERSIONS: [Version; 15] = [
+const VERSIONS: [Version; 16] = [
+    Version {
+        documents: WITH_TRIALS,
+        documented: Some(programs::Libraries { base64: "0.23", postcard: "2" }),
+        ..version("0.3.0", "d669cde7")
+    },
     Version {
         documents: WITH_TRIALS,
         documented: Some(programs::Libraries { base64: "0.23", postcard: "2" }),
@@ -91,7 +96,7 @@ pub fn compat() -> Outcome {
 
     for Version { number, documented, .. } in VERSIONS {
         let Some(libraries) = documented else { continue };
-        programs::test(&workspace.join(number), libraries).map_err(|error| {
+        programs::test(&workspace.join(number), number, libraries).map_err(|error| {
             format!("{error}\na program of the docs of {number} does not work with today's libraries")
         })?;
         println!("{number}: the programs of its docs work");

@@ -18,10 +18,10 @@ pub struct Libraries {
     pub postcard: &'static str,
 }
 
-/// Tests the programs of the release that is unpacked in this folder.
-pub fn test(release: &Path, libraries: Libraries) -> Outcome {
+/// Tests the programs of the release with this number, which is unpacked in this folder.
+pub fn test(release: &Path, number: &str, libraries: Libraries) -> Outcome {
     let package = release.join("programs");
-    write_package(release, &package, libraries)?;
+    write_package(release, number, &package, libraries)?;
 
     let mut build = cargo();
     // With the profile and the folder of the other parts, cargo can reuse their dependencies.
@@ -44,15 +44,16 @@ fn program(name: &str) -> PathBuf {
     native::folder().join(format!("documented-{name}{EXE_SUFFIX}"))
 }
 
-fn write_package(release: &Path, package: &Path, Libraries { base64, postcard }: Libraries) -> Outcome {
+fn write_package(release: &Path, number: &str, package: &Path, Libraries { base64, postcard }: Libraries) -> Outcome {
     // As in a doctest, the statements of this README are the body of `main`.
     let statements = rust_block(&release.join("core/raft/README.md"))?;
     files::write(&package.join("core.rs"), format!("fn main() {{\n{statements}}}\n"))?;
     files::write(&package.join("sim.rs"), rust_block(&release.join("core/sim/README.md"))?)?;
 
     let today = with_forward_slashes(root());
+    // Without the version, cargo would take the programs of another release with the same libraries for these.
     let manifest = format!(
-        r#"package = {{ name = "documented", edition = "2024" }}
+        r#"package = {{ name = "documented", version = "{number}", edition = "2024" }}
 workspace = {{}}
 profile = {{ dev = {{ debug = false }}, checked = {{ inherits = "dev" }} }}
 bin = [
