@@ -52,7 +52,7 @@
 //!   page loads them when the panel opens, and the page as one file does not contain them. `SECURITY.md` says why it is
 //!   an interpreter.
 //! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. They are a part of the open
-//!   run (`state/open_run.rs`), and `app/own_program.rs` fetches the program's answers.
+//!   run (`state/run/open_run.rs`), and `app/own_program.rs` fetches the program's answers.
 //! - **Chunks.** A release downloads the course, the game, the details, the diagrams and the tools on demand
 //!   (`dom/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
 //!   a row in a table of `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.

@@ -12,14 +12,13 @@ use super::chunks::TOOLS;
 use super::own_cluster_text as texts;
 use crate::dom::fields::{Labelled, NumberField};
 use crate::dom::flow::{Anew, When};
-use crate::dom::scheduler;
-use crate::dom::scheduler::Job;
+use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::{CloseButton, Expander, OuterLink};
-use crate::state::activity::Layout;
-use crate::state::app_state::use_page;
-use crate::state::own_cluster::OwnNumbers;
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
+use crate::state::place::activity::Layout;
+use crate::state::run::own_cluster::OwnNumbers;
 use crate::text::language::t;
 
 /// The highest number in a field.

@@ -5,8 +5,8 @@ use raft_library::scenarios;
 use raft_sim_scenario::text::Text;
 
 use super::text as texts;
-use crate::state::activity::{ABOUT, ShownAnswer};
-use crate::state::course::Course;
+use crate::state::learning::course::Course;
+use crate::state::place::activity::{ABOUT, ShownAnswer};
 
 /// The end of the name of an answer that refutes what many people think.
 pub const WHY_NOT: &str = ".why-not";

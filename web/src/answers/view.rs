@@ -10,12 +10,11 @@ use super::text as texts;
 use crate::components::sentence::PointingSentence;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::state::activity::Layout;
-use crate::state::answer_link::{moment_route, with_answer};
-use crate::state::app_state::{Page, use_page};
-use crate::state::chapter_link;
-use crate::state::course::Course;
-use crate::state::lesson_text;
+use crate::state::learning::answer_link::{moment_route, with_answer};
+use crate::state::learning::course::Course;
+use crate::state::learning::{chapter_link, lesson_text};
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
 use crate::text::language::t;
 
 /// Opens the run that refutes what many people think.

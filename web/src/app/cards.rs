@@ -21,10 +21,11 @@ use crate::inspector::heading;
 use crate::inspector::link_panel::LinkCard;
 use crate::inspector::plain_view::{ChapterMessage, StateCard};
 use crate::inspector::server_view::ServerFacts;
-use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::reveal::Reasons;
-use crate::state::side_panel::{INSPECT, Panel, scroll_to_top};
+use crate::state::selection::Selection;
+use crate::state::selection::reveal::Reasons;
+use crate::state::workspace::side_panel::{INSPECT, Panel, scroll_to_top};
 use crate::text::language::t;
 use crate::why::view::CardQuestions;
 

@@ -29,7 +29,7 @@ use crate::dom::loading::split_functions;
 use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
 use crate::library::chunks::LibraryTools;
 use crate::roles::view::RolesDiagram;
-use crate::state::library_texts::LibraryTexts;
+use crate::state::run::library_texts::LibraryTexts;
 use crate::why::chunks::WhyTools;
 use crate::{answers, compare, course, game, grade, highlights, inspector, rules, whiteboard, why};
 

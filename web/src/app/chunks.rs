@@ -21,14 +21,15 @@ use raft_sim_scenario::text::Text;
 
 use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;
-use crate::state::activity::ShownAnswer;
-use crate::state::app_state::{Dialog, Model, Page, Selection};
-use crate::state::highlight::HighlightNotes;
 use crate::state::keymap::Command;
-use crate::state::popover::Popover;
-use crate::state::side_panel::{Panel, PanelId};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Dialog, Model, Page};
+use crate::state::place::activity::ShownAnswer;
+use crate::state::selection::Selection;
+use crate::state::selection::highlight::HighlightNotes;
 use crate::state::workspace::DiagramKind;
+use crate::state::workspace::popover::Popover;
+use crate::state::workspace::side_panel::{Panel, PanelId};
 
 split_points! {
     /// The dialogs, cards, panels and commands that a user of a link does not need.

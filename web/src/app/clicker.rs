@@ -13,9 +13,9 @@ use crate::dom::browser;
 use crate::dom::events::{intercept, swallow};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::saved::offer_view;
-use crate::state::activity::Layout;
-use crate::state::app_state::Page;
 use crate::state::keymap::{self, Command};
+use crate::state::page::Page;
+use crate::state::place::activity::Layout;
 
 /// The attribute of the element `html` while the screen is blank.
 const BLANK: &str = "data-blank";

@@ -14,7 +14,7 @@ use raft_sim_scenario::Scenario;
 
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, js};
-use crate::state::app_state::link_to;
+use crate::state::sharing::links::link_to;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -7,7 +7,7 @@ use crate::dom::flow::When;
 use crate::drawing::screen::Screen;
 use crate::roles::view::{RolesDiagram, RolesSummary};
 use crate::spacetime::figure_view::SequenceDiagram;
-use crate::state::app_state::{Model, Page, use_page};
+use crate::state::page::{Model, Page, use_page};
 use crate::state::workspace::DiagramKind;
 use crate::viewer::cover_view::StoryCover;
 use crate::{roles, spacetime};

@@ -13,8 +13,8 @@ use crate::dom::flow::When;
 use crate::dom::resize::watch_box;
 use crate::dom::signal::react;
 use crate::embed::{embedded_page, post_message};
-use crate::state::app_state::{Notice, use_page};
 use crate::state::embed_options::dashboard::parse_settings;
+use crate::state::page::{Notice, use_page};
 use crate::state::playback::Playback;
 use crate::text::language::t;
 

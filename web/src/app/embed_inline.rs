@@ -6,8 +6,8 @@ use raft_sim_scenario::text;
 
 use crate::dom::direction::directed;
 use crate::dom::signal::WithSome as _;
-use crate::state::activity::END;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
+use crate::state::place::activity::END;
 use crate::state::playback::{Playback, StoryCommand};
 use crate::text::language::{authored, t};
 use crate::timeline::transport::PlaygroundLink;

@@ -15,10 +15,10 @@ use crate::dom::browser;
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::painter::fact_of;
 use crate::drawing::spacetime::Frame;
+use crate::highlights;
 use crate::inspector::clients_view;
-use crate::spacetime::causality;
-use crate::state::app_state::{Model, Page};
-use crate::{highlights, spacetime};
+use crate::spacetime::{self, causality};
+use crate::state::page::{Model, Page};
 
 /// Finds where the emphasized fact appears, if it is another fact than before or `recomputes` is set.
 pub fn find(model: &mut Model, page: Page, recomputes: bool) {

@@ -19,9 +19,9 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::{Scenario, format, parse};
 
 use crate::dom::{browser, js};
-use crate::state::activity::Layout;
-use crate::state::app_state::Page;
-use crate::state::open_run::{Extras, Role, Servers};
+use crate::state::page::Page;
+use crate::state::place::activity::Layout;
+use crate::state::run::open_run::{Extras, Role, Servers};
 
 fn state() -> JsValue {
     js::get(&js::get(&browser::window(), "history"), "state")

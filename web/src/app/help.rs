@@ -12,8 +12,8 @@ use crate::dom::widgets::OuterLink;
 use crate::drawing::spacetime::Stroke;
 use crate::drawing::still::SampleSign;
 use crate::spacetime::event_marks::Kind;
-use crate::state::app_state::{Dialog, use_page};
 use crate::state::keymap::keys;
+use crate::state::page::{Dialog, use_page};
 use crate::text::language::{t, verbatim};
 use crate::text::references::Work;
 

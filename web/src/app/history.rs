@@ -17,10 +17,10 @@ use super::entry_state;
 use super::screen_route::{self, Occasion, dialog_of};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::Page;
-use crate::state::open_run::{Extras, OpenRun};
+use crate::state::page::Page;
+use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
+use crate::state::run::open_run::{Extras, OpenRun};
 
 /// The milliseconds of quiet after which a series of changes is written. Browsers limit the rate of these writes.
 const QUIET_MILLIS: u64 = 350;

@@ -6,8 +6,8 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 use crate::dom::browser;
-use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::is_character;
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 const STORAGE_KEY: &str = "shortcuts";

@@ -14,7 +14,7 @@ use crate::dom::widgets::CloseButton;
 use crate::library::text as library_text;
 use crate::library::view::LibraryPage;
 use crate::saved::view::SavedWork;
-use crate::state::app_state::{Dialog, use_page};
+use crate::state::page::{Dialog, use_page};
 use crate::text::common;
 use crate::text::language::t;
 use crate::trace;

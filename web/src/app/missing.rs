@@ -9,8 +9,8 @@ use super::header::Brand;
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
 use crate::library::Section;
-use crate::state::activity::Activity;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
+use crate::state::place::activity::Activity;
 use crate::text::language::t;
 use crate::{program, trace};
 

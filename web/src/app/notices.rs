@@ -8,7 +8,7 @@ use crate::answers::view::AnswerNotice;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
 use crate::saved::offer_view::UpdateNotice;
-use crate::state::app_state::{Notice, use_page};
+use crate::state::page::{Notice, use_page};
 use crate::text::language::{self, t};
 use crate::timeline::seek_progress::SeekProgress;
 use crate::timeline::undo_view::UndoNotice;

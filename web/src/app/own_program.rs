@@ -4,7 +4,7 @@
 //! `raftlab play`. The page sends it a scenario, and gets the scenario back with the program's *answers*: a recording
 //! of what each server did, up to a given time. The page replays these answers, and asks for more when they run out.
 //!
-//! The open run knows whether the program is its servers (`state/open_run.rs`). This module starts the program, fetches
+//! The open run knows whether the program is its servers (`state/run/open_run.rs`). This module starts the program, fetches
 //! its answers, and tells the user if other servers play.
 
 mod requests;
@@ -27,13 +27,12 @@ use super::url;
 use crate::dom::{browser, scheduler};
 use crate::program::{script as editor, stored, text as texts};
 use crate::rules::text::first_difference;
-use crate::state::app_state::Page;
-use crate::state::comparison::{SideRun, SideRuns};
-use crate::state::failed_run;
-use crate::state::first_run;
-use crate::state::open_run::{OpenRun, Servers};
+use crate::state::learning::quiz::Halt;
+use crate::state::page::Page;
 use crate::state::playback::{Edit, LOOKAHEAD, Playback, for_program};
-use crate::state::quiz::Halt;
+use crate::state::run::comparison::{SideRun, SideRuns};
+use crate::state::run::open_run::{OpenRun, Servers};
+use crate::state::run::{failed_run, first_run};
 use crate::state::scenarios::is_default_title;
 use crate::text::common::moment;
 

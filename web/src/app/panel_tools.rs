@@ -9,7 +9,7 @@ use crate::dom::icons::DownIcon;
 use crate::highlights::text::HIGHLIGHT;
 use crate::rules::violation_card::UnstableCard;
 use crate::spacetime::causality::{self, CausesButton};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::state::workspace::EVENT_LIST;
 use crate::text::language::t;
 

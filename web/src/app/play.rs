@@ -19,7 +19,7 @@ use crate::exercise::text as exercise_text;
 use crate::exercise::view::ExerciseCard;
 use crate::game::board_view::GameBoard;
 use crate::game::view::{LevelHead, LevelStrip, LevelTask};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::common;
 use crate::text::language::t;
 use crate::timeline::transport::StepButtons;

@@ -18,8 +18,9 @@ use crate::drawing::geometry::Point;
 use crate::drawing::links::{Link, link_at};
 use crate::drawing::painter::{fact_of, point_in};
 use crate::spacetime;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Model, Page, Selection};
+use crate::state::page::{Model, Page};
+use crate::state::place::activity::Layout;
+use crate::state::selection::Selection;
 
 /// The greatest distance between a click and its link. The target is 24 px wide.
 const NEAR_LINK: f64 = 12.0;

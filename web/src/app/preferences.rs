@@ -6,7 +6,7 @@ use super::presentation;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::widgets::{CloseButton, NotLoaded};
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::{self, LANGUAGES};
 
 /// The time that a change of the language gets to rebuild the views, before its field takes the focus again.

@@ -14,16 +14,16 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, Speed, format};
 
 use super::missing;
-use crate::library::Section;
-use crate::state::activity::{Activity, Layout, asks_for_story, stop_name};
-use crate::state::app_state::{Dialog, Model, Page};
-use crate::state::first_run;
-use crate::state::navigation::Origin;
-use crate::state::open_run::Servers;
+use crate::library::{self, Section};
+use crate::state::page::{Dialog, Model, Page};
+use crate::state::place::activity::{Activity, Layout, asks_for_story, stop_name};
+use crate::state::place::navigation::Origin;
 use crate::state::playback::{Pace, Playback, Reader, is_story};
+use crate::state::run::first_run;
+use crate::state::run::open_run::Servers;
 use crate::text::common;
 use crate::text::language::t;
-use crate::{compare, exam, game, grade, library, trace, whiteboard};
+use crate::{compare, exam, game, grade, trace, whiteboard};
 
 /// The occasion for which a route is computed. It matters for an unchanged run that is playing.
 #[derive(Clone, Copy, PartialEq, Eq)]

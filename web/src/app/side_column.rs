@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::side_panel::SidePanel;
 use crate::dom::flow::When;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The column, while the side panel is open.

@@ -8,8 +8,8 @@ use crate::dom::flow::Anew;
 use crate::dom::widgets::{CloseButton, OuterLink};
 use crate::dom::{browser, scheduler};
 use crate::embed::embedded_page;
-use crate::state::activity::Layout;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
+use crate::state::place::activity::Layout;
 use crate::text::language::t;
 
 /// The notice, for as long as the variant is open. An exam hides it, because it would reveal the original story.

@@ -7,8 +7,8 @@ use super::key_settings;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js};
 use crate::saved::offer_view;
-use crate::state::app_state::Page;
 use crate::state::keymap::{self, Command};
+use crate::state::page::Page;
 
 /// The selector of the fields in which a user types.
 pub(super) const TEXT_FIELDS: &str =

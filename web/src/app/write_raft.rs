@@ -10,8 +10,8 @@ use crate::dom::flow::When;
 use crate::event_list::caption_view::CaptionLine;
 use crate::exercise::rule_view::RuleTaskCard;
 use crate::rules::violation_card::{StallCard, ViolationCard};
-use crate::state::app_state::use_page;
-use crate::state::quiz::Halt;
+use crate::state::learning::quiz::Halt;
+use crate::state::page::use_page;
 use crate::text::language::t;
 use crate::timeline::transport::StepButtons;
 

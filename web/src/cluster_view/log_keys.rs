@@ -11,7 +11,8 @@ use raft_sim_scenario::text;
 
 use super::text as texts;
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::{Page, Selection};
+use crate::state::page::Page;
+use crate::state::selection::Selection;
 
 /// An index beyond every log, which stands for the latest entries.
 const LOG_END: u64 = u64::MAX;

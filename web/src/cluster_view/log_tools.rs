@@ -7,8 +7,8 @@ use leptos::prelude::*;
 
 use super::log_keys;
 use crate::dom::flow::When;
-use crate::state::activity::Layout;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
+use crate::state::place::activity::Layout;
 use crate::text::common;
 use crate::text::language::t;
 

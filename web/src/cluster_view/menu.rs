@@ -20,8 +20,8 @@ use crate::dom::resize::watch_size;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
 use crate::dom::zoom::{layout_rect, zoom_of};
-use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::server_fields;
+use crate::state::page::{Page, use_page};
+use crate::state::selection::{Selection, server_fields};
 use crate::text::common;
 use crate::text::language::t;
 

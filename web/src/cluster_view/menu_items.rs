@@ -13,9 +13,8 @@ use super::text;
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::drawing::{ServerState, VotingRole};
-use crate::state::app_state::{Page, use_page};
-use crate::state::keymap;
-use crate::state::keymap::Command;
+use crate::state::keymap::{self, Command};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// An item that acts, and closes its menu or section.
@@ -290,6 +289,6 @@ fn ClockField(id: ServerId, pace: Pace) -> impl IntoView {
 
 /// Returns the action that makes the disk slow, or fast again.
 pub fn disk_switch(page: Page, id: ServerId) -> (&'static str, Action) {
-    let (words, set) = page.world(|world| crate::state::tuning::disk_switch(world.settings(), id));
+    let (words, set) = page.world(|world| crate::state::run::tuning::disk_switch(world.settings(), id));
     (words, Action::Set(set))
 }

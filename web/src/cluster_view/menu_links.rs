@@ -8,7 +8,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Heal, Scope, Set, Who, text};
 
 use super::menu_items::MenuItem;
-use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::page::{Page, use_page};
+use crate::state::selection::Selection;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -11,7 +11,8 @@ use raft_sim_scenario::text::Text;
 
 use super::text as texts;
 use crate::drawing::painter::Painter;
-use crate::state::app_state::{Page, Selection};
+use crate::state::page::Page;
+use crate::state::selection::Selection;
 use crate::text::common;
 use crate::text::language::Say;
 

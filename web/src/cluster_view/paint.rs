@@ -21,13 +21,14 @@ use crate::dom::signal::SetIfNew as _;
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::screen::{Pass, Screen};
 use crate::drawing::translated;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Model, Page, Selection, Target};
 use crate::state::embed_options::{Control, Part};
-use crate::state::highlight::{Highlight, HighlightNotes};
+use crate::state::page::{Model, Page};
+use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
 use crate::state::playback::destination::steer;
-use crate::state::shown_moment::OtherMessages;
+use crate::state::run::shown_moment::OtherMessages;
+use crate::state::selection::highlight::{Highlight, HighlightNotes};
+use crate::state::selection::{Selection, Target};
 use crate::text::common;
 use crate::text::language::t;
 

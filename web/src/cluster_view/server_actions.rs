@@ -11,9 +11,10 @@ use super::first_actions::FirstAction;
 use super::menu_items::{DiskAndClockItems, RaftScopeItems, RareItems, ReadItems, Section, ShownSection, disk_switch};
 use super::menu_links::LinkItems;
 use crate::dom::flow::{Anew, When};
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap;
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The actions in a menu, where another section replaces the first actions.

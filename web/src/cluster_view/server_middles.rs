@@ -9,7 +9,7 @@ use raft_sim_picture::Seating;
 use raft_sim_picture::geometry::path;
 
 use crate::dom::{browser, js, scheduler};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 /// The id of the path that clips the controls of the messages.
 pub const CLIP_SHAPE: &str = "message-targets-shape";

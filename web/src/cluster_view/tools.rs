@@ -5,9 +5,9 @@ use leptos::prelude::*;
 use super::log_tools::LogTools;
 use super::text as texts;
 use crate::dom::icons::HandIcon;
-use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The tools of the picture. `highlights` is the label of the button for the highlights.

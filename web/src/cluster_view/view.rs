@@ -12,8 +12,7 @@ use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::{Rect, tenths};
 use raft_sim_scenario::text;
 
-use super::menu;
-use super::{server_middles, text as texts, wall_gesture};
+use super::{menu, server_middles, text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, Each};
@@ -25,11 +24,12 @@ use crate::drawing::canvas::Access;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
-use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, use_page};
 use crate::state::embed_options::{Control, Part};
+use crate::state::page::tasks::Task;
+use crate::state::page::{PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::reveal::Checks;
-use crate::state::tasks::Task;
+use crate::state::selection::Selection;
+use crate::state::selection::reveal::Checks;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

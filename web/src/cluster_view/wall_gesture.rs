@@ -18,7 +18,7 @@ use crate::drawing::geometry::{Point, draw, tenths};
 use crate::drawing::links::{Cutting, cutting, levelled, server_centres};
 use crate::drawing::painter::{Painter, Placement, overlay};
 use crate::drawing::partition;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 #[derive(Default)]
 struct WallGesture {

@@ -9,9 +9,9 @@ use raft_sim_scenario::Scenario;
 
 use super::comparison::{Comparison, Pairing};
 use crate::dom::scheduler;
-use crate::state::app_state::Page;
-use crate::state::comparison::{SideRun, SideRuns};
-use crate::state::open_run::Servers;
+use crate::state::page::Page;
+use crate::state::run::comparison::{SideRun, SideRuns};
+use crate::state::run::open_run::Servers;
 
 /// Asks for the answers that a comparison needs. The returned function gives `None` until all have come, and
 /// subscribes to that. Then it gives the comparison, once.

@@ -13,7 +13,7 @@ use super::view::{Chosen, show};
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The loads to choose from, in writes per second.

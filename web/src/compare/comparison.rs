@@ -20,11 +20,12 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Scenario, Set, Trigger, text};
 
 use super::modes::Setup;
-use super::text::{self as texts, Name};
+use super::text as texts;
+use super::text::Name;
 use super::with_raft::{ServerSearch, for_raft};
-use crate::state::branch_name::all_differences;
-use crate::state::comparison::GivenRuns;
 use crate::state::playback::{Playback, for_program};
+use crate::state::run::branch_name::all_differences;
+use crate::state::run::comparison::GivenRuns;
 
 /// The number of events of each run in one piece of work.
 const EVENTS_PER_CALL: usize = 200;

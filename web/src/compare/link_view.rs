@@ -13,8 +13,8 @@ use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::dom::copy_and_save::copy;
 use crate::dom::flow::When;
-use crate::state::app_state::{Model, use_page};
-use crate::state::link_base;
+use crate::state::page::{Model, use_page};
+use crate::state::sharing::link_base;
 use crate::text::language::t;
 
 const FIELD_ID: &str = "compare-link";

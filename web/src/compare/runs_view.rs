@@ -20,7 +20,7 @@ use crate::drawing::geometry::tenths;
 use crate::drawing::load_charts::{Plot, columns, percent};
 use crate::drawing::still::WidePicture;
 use crate::drawing::translated;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -10,7 +10,7 @@ use raft_sim_scenario::{Protocol, Scenario, text};
 
 use super::comparison::{Comparison, Pairing, Side};
 use super::modes::{Setup, WindowUsage};
-use crate::state::branch_name::first_difference;
+use crate::state::run::branch_name::first_difference;
 
 /// The title of the dialog.
 pub const TITLE: &str = "Compare";

@@ -21,9 +21,9 @@ use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Dialog, Model, Page, use_page};
-use crate::state::comparison::GivenRuns;
+use crate::state::page::{Dialog, Model, Page, use_page};
 use crate::state::playback::{Pace, Playback};
+use crate::state::run::comparison::GivenRuns;
 use crate::text::common::moment;
 use crate::text::language::{t, verbatim};
 

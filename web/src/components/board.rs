@@ -15,7 +15,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::Each;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The state that the picture shares with the controls over it.

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_sim_engine::world::built_in::OfProgram;
 
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::text::language::t;
 
 /// Returns whether the servers of the open run are a program or a recording.

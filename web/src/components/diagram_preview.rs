@@ -11,7 +11,7 @@ use crate::dom::loading::split_points;
 use crate::drawing::spacetime::figure;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
-use crate::state::chronicle::transitions_in;
+use crate::state::story::chronicle::transitions_in;
 use crate::state::workspace::DiagramKind;
 
 /// The size at which a diagram is drawn, before a stylesheet shrinks it.

@@ -10,8 +10,8 @@ use crate::dom::events::on_enter;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::use_page;
-use crate::state::link_base;
+use crate::state::page::use_page;
+use crate::state::sharing::link_base;
 use crate::text::language::{t, verbatim};
 
 /// The notice for each place that hands out links. A hosted page has none.

@@ -18,7 +18,7 @@ use super::slow_writes_link::SlowWritesLink;
 use crate::dom::flow::{Repeat, When};
 use crate::drawing::geometry::{scrub, tenths};
 use crate::drawing::load_charts::{Label, Plot, Readings, columns, percent};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::state::playback::Playback;
 use crate::text::common::{self, length};
 use crate::text::language::{t, verbatim};

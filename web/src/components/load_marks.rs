@@ -16,8 +16,8 @@ use crate::dom::zoom::window_rect;
 use crate::drawing::geometry::{draw, tenths};
 use crate::drawing::load_charts::percent;
 use crate::drawing::load_marks::{LoadMark, MarkKind, marks, place_names};
-use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::Control;
+use crate::state::page::{Page, use_page};
 use crate::text::common::length;
 use crate::text::language::t;
 

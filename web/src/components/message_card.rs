@@ -13,9 +13,10 @@ use crate::dom::widgets::{CloseButton, Expander};
 use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
 use crate::drawing::tint;
-use crate::state::app_state::{Selection, use_page};
-use crate::state::facts::{Facts, deciding_check};
-use crate::state::reveal::Reasons;
+use crate::state::page::use_page;
+use crate::state::selection::Selection;
+use crate::state::selection::facts::{Facts, deciding_check};
+use crate::state::selection::reveal::Reasons;
 use crate::text::language::t;
 
 /// The number of characters above which a value needs a row of its own.

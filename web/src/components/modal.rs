@@ -8,7 +8,7 @@ use leptos::web_sys::MouseEvent;
 
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Dialog, use_page};
+use crate::state::page::{Dialog, use_page};
 use crate::text::language::t;
 
 /// A warning that a dialog was opened by a URL that cannot hold its content. The next [`Modal`] shows and clears it.

@@ -4,9 +4,9 @@ use leptos::prelude::*;
 use raft_sim_scenario::text;
 
 use crate::dom::icons::HandIcon;
-use crate::state::activity::Layout;
-use crate::state::app_state::use_page;
-use crate::state::open_run::Servers;
+use crate::state::page::use_page;
+use crate::state::place::activity::Layout;
+use crate::state::run::open_run::Servers;
 use crate::text::language::t;
 
 /// The switch. With a recording, it only says why it is disabled.

@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Protocol, Who};
 
 use crate::dom::flow::Each;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::{authored, t};
 
 /// A button for each voter, with its site. That of the leader is pressed.

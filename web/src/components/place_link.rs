@@ -7,8 +7,8 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::{Anew, When};
-use crate::state::activity::{Layout, has_moment, is_stop_of_story};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::{Layout, has_moment, is_stop_of_story};
 use crate::text::language::t;
 
 /// A link to a route.

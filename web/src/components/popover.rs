@@ -6,8 +6,8 @@ use raft_sim_scenario::text::Text;
 
 use crate::dom::browser;
 use crate::dom::widgets::CloseButton;
-use crate::state::app_state::use_page;
-use crate::state::popover::{Popover, close};
+use crate::state::page::use_page;
+use crate::state::workspace::popover::{Popover, close};
 use crate::text::language::t;
 
 /// A button that opens a card, or closes it.

@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use crate::dom::fields::NumberField;
 use crate::dom::signal::react;
-use crate::state::actions::whole_milliseconds;
+use crate::state::run::actions::whole_milliseconds;
 
 const MAX_MILLIS: u64 = 10_000;
 

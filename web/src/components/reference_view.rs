@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use crate::dom::direction::{directed, direction};
 use crate::dom::flow::Anew;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::common;
 use crate::text::language::t;
 use crate::text::references::references;

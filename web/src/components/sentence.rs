@@ -20,7 +20,7 @@ use crate::dom::direction::direction;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::common;
 use crate::text::glossary::TermMark;
 use crate::text::language::{Say, t};

@@ -11,9 +11,9 @@ use super::setting_slider::SettingSlider;
 use crate::components::reference_view::section_tag;
 use crate::dom::events::on_number;
 use crate::dom::widgets::Prose;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Pace;
-use crate::state::tuning::{load, remarks, value_in};
+use crate::state::run::tuning::{load, remarks, value_in};
 use crate::text::language::{t, verbatim};
 use crate::text::setting_text;
 

@@ -14,8 +14,8 @@ use crate::dom::fields::for_code;
 use crate::dom::flow::When;
 use crate::dom::scheduler;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::tuning::scale::{self, Thumb};
-use crate::state::tuning::typed;
+use crate::state::run::tuning::scale::{self, Thumb};
+use crate::state::run::tuning::typed;
 use crate::text::language::t;
 use crate::text::setting_text;
 

@@ -4,9 +4,9 @@ use leptos::prelude::*;
 use raft_library::bottleneck::QUESTION;
 
 use crate::dom::flow::When;
-use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The link, where the page can show the answer.

@@ -10,8 +10,8 @@ use super::sentence::Words;
 use super::term_view::{OpenDefinition, marks_in, open_term};
 use crate::dom::flow::{Each, Repeat};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::use_page;
-use crate::state::shown_moment::OtherMessages;
+use crate::state::page::use_page;
+use crate::state::run::shown_moment::OtherMessages;
 use crate::text::glossary::TermMark;
 use crate::text::language::t;
 

@@ -13,9 +13,9 @@ use crate::dom::loading::split_points;
 use crate::dom::signal::{SetIfNew as _, WithSome as _};
 use crate::dom::widgets::{CloseButton, OuterLink};
 use crate::dom::{browser, js};
-use crate::state::app_state::{Page, use_page};
-use crate::state::course::Course;
-use crate::state::open_lesson::OpenLesson;
+use crate::state::learning::course::Course;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::page::{Page, use_page};
 use crate::text::glossary::{self, DEFINITIONS, TermMark, Word};
 use crate::text::language::{in_language, t};
 

@@ -4,9 +4,9 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::When;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
-use crate::state::open_run::Servers;
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
+use crate::state::run::open_run::Servers;
 use crate::state::scenarios::is_default_title;
 use crate::text::common;
 use crate::text::language::{authored, t};

@@ -14,10 +14,10 @@ use crate::dom::events::on_enter;
 use crate::dom::fields::Choice;
 use crate::dom::flow::When;
 use crate::drawing::partition::minority;
-use crate::state::app_state::use_page;
-use crate::state::popover::Popover;
-use crate::state::tasks::Task;
-use crate::state::{popover, toggle};
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
+use crate::state::toggle;
+use crate::state::workspace::popover::{self, Popover};
 use crate::text::common;
 use crate::text::language::t;
 

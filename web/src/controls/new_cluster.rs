@@ -7,8 +7,8 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::presets::Preset;
 use raft_sim_scenario::{Change, Scenario, Scope, Set, parse};
 
+use crate::state::run::tuning::load;
 use crate::state::scenarios;
-use crate::state::tuning::load;
 
 const REGIONS: [&str; 3] = ["east", "west", "asia"];
 

@@ -12,9 +12,9 @@ use super::text as texts;
 use crate::dom::dropdown::Dropdown;
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
-use crate::state::app_state::{Page, use_page};
-use crate::state::first_run;
-use crate::state::open_run::OpenRun;
+use crate::state::page::{Page, use_page};
+use crate::state::run::first_run;
+use crate::state::run::open_run::OpenRun;
 use crate::text::language::t;
 
 /// The chosen index in each list of the menu. They stay for the next cluster.

@@ -9,9 +9,9 @@ use raft_sim_scenario::text::Text;
 
 use super::text as texts;
 use crate::dom::signal::SetIfNew as _;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::{Pace, Playback};
-use crate::state::undo;
+use crate::state::run::undo;
 use crate::text::language::t;
 
 /// The minimum real time between two steps (a fault or its repair), so that the user can follow them.

@@ -11,8 +11,9 @@ use super::text as texts;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::{Anew, Each};
 use crate::dom::signal::react;
-use crate::state::app_state::{Selection, use_page};
-use crate::state::tuning::links_between;
+use crate::state::page::use_page;
+use crate::state::run::tuning::links_between;
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The choice of a server, and its own settings.

@@ -16,11 +16,11 @@ use crate::dom::flow::When;
 use crate::dom::widgets::Expander;
 use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::side_panel::{Panel, SETTINGS, scroll_to_top};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
+use crate::state::workspace::side_panel::{Panel, SETTINGS, scroll_to_top};
 use crate::text::language::t;
 
 /// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`SettingsPanel`].

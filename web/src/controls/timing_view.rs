@@ -15,7 +15,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::common::length;
 use crate::text::language::t;
 

@@ -6,9 +6,10 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Reconfiguration, Who, text};
 
 use crate::components::popover::PopoverCard;
-use crate::state::app_state::use_page;
-use crate::state::popover::{self, Popover};
-use crate::state::{membership, toggle};
+use crate::state::page::use_page;
+use crate::state::run::membership;
+use crate::state::toggle;
+use crate::state::workspace::popover::{self, Popover};
 use crate::text::language::t;
 
 /// The number of servers that the card of the voters offers to start.

@@ -3,7 +3,7 @@
 use raft_sim_engine::world::run::Run;
 
 use crate::dom::loading::split_points;
-use crate::state::course::Watch;
+use crate::state::learning::course::Watch;
 
 split_points! {
     /// The grading of an exercise.

@@ -10,9 +10,9 @@ use super::text as texts;
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::dom::browser;
-use crate::state::app_state::use_page;
-use crate::state::course::{Course, Part};
-use crate::state::{chapter_link, lesson_text, progress};
+use crate::state::learning::course::{Course, Part};
+use crate::state::learning::{chapter_link, lesson_text, progress};
+use crate::state::page::use_page;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{self, authored, t};
 

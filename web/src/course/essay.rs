@@ -1,7 +1,7 @@
 //! A chapter's part of the essay, from the lines `#>` of its lesson files.
 
-use crate::state::course::Chapter;
-use crate::state::lesson_files;
+use crate::state::learning::course::Chapter;
+use crate::state::learning::lesson_files;
 
 /// The subject of a paragraph.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,7 +33,7 @@ fn paragraph(line: &'static str) -> Option<(Subject, &'static str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::course::Course;
+    use crate::state::learning::course::Course;
 
     #[test]
     fn each_chapter_has_a_translated_essay_which_in_part_two_ends_with_real_systems() {

@@ -8,10 +8,10 @@ use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
-use crate::state::app_state::{Page, use_page};
-use crate::state::course::Course;
-use crate::state::lesson_text as texts;
-use crate::state::open_lesson::OpenLesson;
+use crate::state::learning::course::Course;
+use crate::state::learning::lesson_text as texts;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::page::{Page, use_page};
 use crate::text::language::{self, authored, t, verbatim};
 use crate::text::table::Table;
 

@@ -12,8 +12,8 @@ use raft_sim_picture::geometry::Rect;
 use super::navigation::advance;
 use crate::components::board::pixels;
 use crate::dom::flow::Each;
-use crate::state::app_state::{Page, use_page};
-use crate::state::lesson_text as texts;
+use crate::state::learning::lesson_text as texts;
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The height of a band, which a finger can hit.

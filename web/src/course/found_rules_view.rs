@@ -8,11 +8,10 @@ use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{SetIfNew as _, WithSome as _, react};
-use crate::state::app_state::use_page;
-use crate::state::course::Course;
-use crate::state::open_lesson::OpenLesson;
-use crate::state::rule_step;
-use crate::state::{chapter_link, lesson_text as texts, progress};
+use crate::state::learning::course::Course;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::learning::{chapter_link, lesson_text as texts, progress, rule_step};
+use crate::state::page::use_page;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{authored, t};
 

@@ -5,9 +5,8 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::lesson_link;
-use crate::state::course::{Chapter, Course, Part};
-use crate::state::lesson_files;
-use crate::state::lesson_text as texts;
+use crate::state::learning::course::{Chapter, Course, Part};
+use crate::state::learning::{lesson_files, lesson_text as texts};
 
 /// Adds the slides of a chapter, by its number from 1.
 pub fn add_chapter(deck: &mut Deck, number: usize, page_url: &str) {

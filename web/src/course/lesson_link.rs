@@ -2,7 +2,7 @@
 
 use raft_sim_engine::share_link::route::{Place, Route};
 
-use crate::state::course::Course;
+use crate::state::learning::course::Course;
 
 /// The lessons of the earliest course. Old links name one by its position here, from 1, so the order is frozen.
 const OLD_LESSONS: [&str; 11] = [

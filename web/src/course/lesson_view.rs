@@ -23,12 +23,11 @@ use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, focus, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
-use crate::state::chapter_link;
-use crate::state::course::Course;
-use crate::state::lesson_text as texts;
-use crate::state::open_lesson::OpenLesson;
+use crate::state::learning::course::Course;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::learning::{chapter_link, lesson_text as texts};
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

@@ -6,10 +6,9 @@ use raft_sim_scenario::text::Text;
 use super::{rule_course_text, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
-use crate::state::app_state::use_page;
-use crate::state::course::Course;
-use crate::state::rule_step;
-use crate::state::{chapter_link, progress};
+use crate::state::learning::course::Course;
+use crate::state::learning::{chapter_link, progress, rule_step};
+use crate::state::page::use_page;
 use crate::text::language::{authored, t};
 
 /// Both courses.

@@ -1,7 +1,7 @@
 //! The two courses: the chapters that explain Raft, and "Write Raft". The tour of the home page leads into the first.
 //!
 //! A chapter is a unit of a course, and a lesson is its file. Other features list chapters too, so the table of
-//! contents is in `state/course.rs`. A step of "Write Raft" is an exercise, which that feature shows.
+//! contents is in `state/learning/course.rs`. A step of "Write Raft" is an exercise, which that feature shows.
 
 pub mod essay;
 pub mod lecture;

@@ -6,7 +6,7 @@ use super::navigation::toggle_motion;
 use crate::dom::flow::Anew;
 use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The button that pauses the way to a stop, resumes it, and at the stop replays it.

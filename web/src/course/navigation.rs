@@ -17,17 +17,15 @@ use super::chunks::COURSE;
 use super::{lesson_link, text as course_text};
 use crate::dom::browser;
 use crate::dom::signal::react;
-use crate::state::activity::{Activity, END, stop_name};
-use crate::state::app_state::Page;
-use crate::state::chapter_link::{self, go};
-use crate::state::course::{Course, Watch};
 use crate::state::keymap::Command;
-use crate::state::lesson_files;
-use crate::state::lesson_text as texts;
-use crate::state::open_lesson::OpenLesson;
-use crate::state::open_run::OpenRun;
+use crate::state::learning::chapter_link::{self, go};
+use crate::state::learning::course::{Course, Watch};
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::learning::{lesson_files, lesson_text as texts, progress};
+use crate::state::page::Page;
+use crate::state::place::activity::{Activity, END, stop_name};
 use crate::state::playback::Playback;
-use crate::state::progress;
+use crate::state::run::open_run::OpenRun;
 use crate::text::common;
 
 /// The way in which the run reaches a stop.

@@ -14,8 +14,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, text};
 
 use crate::drawing::partition;
+use crate::state::learning::progress::Tried;
 use crate::state::playback::Playback;
-use crate::state::progress::Tried;
 
 /// The action of the button under the sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

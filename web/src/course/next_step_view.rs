@@ -8,8 +8,8 @@ use super::next_step::{Hint, Pointer, TourAction, hint, wall};
 use super::text as course_text;
 use crate::components::sentence::PointingSentence;
 use crate::dom::browser;
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::chapter_link;
+use crate::state::learning::chapter_link;
+use crate::state::page::{Dialog, Page, use_page};
 use crate::text::common;
 use crate::text::language::t;
 

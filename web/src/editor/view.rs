@@ -25,11 +25,11 @@ use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
 use crate::dom::{browser, scheduler};
 use crate::editor::{Draft, Missed, current_line, has_comments, step_of_line, time_of_step};
-use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::{BranchEdit, Edit};
-use crate::state::side_panel::{Panel, scroll_to_top};
 use crate::state::workspace::TEXT;
+use crate::state::workspace::side_panel::{Panel, scroll_to_top};
 use crate::text::common;
 use crate::text::language::t;
 

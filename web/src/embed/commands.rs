@@ -8,7 +8,7 @@ use raft_core::Time;
 use raft_sim_picture::geometry::bounded;
 use raft_sim_scenario::MAX_BYTES;
 
-use crate::state::activity::stop_position;
+use crate::state::place::activity::stop_position;
 use crate::state::playback::Pace;
 
 #[cfg(test)]

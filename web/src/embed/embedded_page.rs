@@ -10,10 +10,10 @@ use super::post_message;
 use crate::dom::events::on_window;
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::Page;
 use crate::state::embed_options::{CHART_FIGURE_HEIGHT, STAGED_HEIGHT, story_height};
-use crate::state::open_lesson::OpenLesson;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::page::Page;
+use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
 use crate::text::common;
 

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use crate::dom::{browser, js};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 /// The options of the sandbox and the viewer. A lesson and a level have their own parts and controls.
 const NOT_ON_STAGE: [&str; 5] = ["view", "controls", "charts", "settings", "poster"];

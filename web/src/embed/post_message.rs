@@ -18,16 +18,16 @@ use raft_sim_explain::narration::line_at;
 use raft_sim_explain::state::State;
 use serde::Serialize;
 
-use super::commands::{Field, Request};
+use super::commands::{self, Field, Request};
+use super::embedded_page;
 use super::stops::{self, CurrentStop};
-use super::{commands, embedded_page};
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, loading, scheduler};
 use crate::drawing::history::main_records;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Notice, Page};
 use crate::state::keymap::Command;
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Notice, Page};
+use crate::state::place::activity::Layout;
 use crate::text::common;
 
 /// The real time between two updates that no action of the reader has caused.

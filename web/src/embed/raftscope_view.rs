@@ -7,10 +7,10 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::{Action, Who};
 
 use super::raftscope;
-use crate::state::app_state::Page;
 use crate::state::keymap::Command;
+use crate::state::page::Page;
+use crate::state::page::tasks::Task;
 use crate::state::playback::Edit;
-use crate::state::tasks::Task;
 
 /// Opens the first run.
 pub fn begin(page: Page) {

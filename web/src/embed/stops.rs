@@ -8,9 +8,9 @@ use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 
-use crate::state::activity::{END, is_stop_of_story, stop_name};
-use crate::state::app_state::Page;
-use crate::state::open_lesson::OpenLesson;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::page::Page;
+use crate::state::place::activity::{END, is_stop_of_story, stop_name};
 use crate::state::playback::StoryCommand;
 
 /// The viewer's position in its story.

@@ -6,7 +6,7 @@ use raft_sim_explain::situation::{Caption, Situation};
 use crate::components::sentence::{PointingSentence, Sentence};
 use crate::components::slow_writes_link::SlowWritesLink;
 use crate::dom::flow::When;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 
 /// Returns the caption of the present moment.

@@ -13,7 +13,7 @@ use crate::dom::signal::SetIfNew as _;
 use crate::drawing::ClusterState;
 use crate::drawing::history::main_records;
 use crate::drawing::partition::network;
-use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
+use crate::state::page::{Model, PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::{Playback, Reader};
 use crate::text::common;
 use crate::text::language::t;

@@ -23,8 +23,8 @@ use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::fact_of;
-use crate::state::app_state::{EventLine, EventList, Page, use_page};
-use crate::state::side_panel::{EVENT_LIST, Panel};
+use crate::state::page::{EventLine, EventList, Page, use_page};
+use crate::state::workspace::side_panel::{EVENT_LIST, Panel};
 use crate::text::language::t;
 
 /// The pixels that scrolling leaves between the current line and the edge of the panel.

@@ -19,7 +19,7 @@ use raft_sim_scenario::Scenario;
 use crate::dom::scheduler;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::history::main_records;
-use crate::state::app_state::{EventLine, EventList, Model, Page};
+use crate::state::page::{EventLine, EventList, Model, Page};
 use crate::state::playback::Playback;
 use crate::text::{common, setting_text};
 

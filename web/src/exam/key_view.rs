@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{AnswerField, Misconception, Question, Sheet};
 
 use super::paper_view::{ExamPaper, ExamQuestion, UP_TO};
-use crate::state::app_state::use_page;
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
 use crate::text::language::{t, verbatim};
 
 /// The questions of a sheet with their right answers.

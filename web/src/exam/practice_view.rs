@@ -14,9 +14,9 @@ use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
 use crate::dom::{browser, scheduler, storage};
-use crate::state::app_state::use_page;
-use crate::state::chapter_link;
-use crate::state::course::Course;
+use crate::state::learning::chapter_link;
+use crate::state::learning::course::Course;
+use crate::state::page::use_page;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{t, verbatim};
 

@@ -86,7 +86,7 @@ mod tests {
     use raft_sim_classroom::possible_logs::exam::{Exam, Level, Misconception};
 
     use super::*;
-    use crate::state::course::Course;
+    use crate::state::learning::course::Course;
 
     #[test]
     fn each_misconception_and_each_changed_rule_has_a_chapter() {

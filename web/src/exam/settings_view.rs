@@ -11,8 +11,8 @@ use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Repeat;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::VersionCards;
-use crate::state::app_state::use_page;
-use crate::state::exam::ChosenExam;
+use crate::state::learning::exam::ChosenExam;
+use crate::state::page::use_page;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -20,8 +20,8 @@ use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage::{self, Refusal, Value};
 use crate::dom::versions::StorageWarning;
-use crate::state::app_state::{Page, use_page};
-use crate::state::link_base;
+use crate::state::page::{Page, use_page};
+use crate::state::sharing::link_base;
 use crate::text::language::t;
 
 /// The sheet of the last link.

@@ -127,7 +127,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::state::course::Course;
+    use crate::state::learning::course::Course;
 
     #[test]
     fn each_chapter_of_part_two_has_questions_with_one_right_answer_and_a_reason() {

@@ -15,11 +15,10 @@ use crate::components::one_file::OneFile;
 use crate::dom::copy_and_save::{CopyField, save_file};
 use crate::dom::flow::{Anew, When};
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::exam::ChosenExam;
-use crate::state::link_base;
-use crate::text::common;
-use crate::text::common::SAMPLE_LOGS;
+use crate::state::learning::exam::ChosenExam;
+use crate::state::page::{Dialog, Page, use_page};
+use crate::state::sharing::link_base;
+use crate::text::common::{self, SAMPLE_LOGS};
 use crate::text::language::t;
 
 const DEFAULT_STUDENTS: u32 = 30;

@@ -9,10 +9,10 @@ use super::counterfactual::{self, SearchStage};
 use super::rule_view;
 use super::view::{self, AttemptCard};
 use crate::dom::loading::split_points;
-use crate::state::app_state::Page;
-use crate::state::quiz::{Counterfactual, ProgramHalt};
-use crate::state::quiz_text;
-use crate::state::shared_run::Shared;
+use crate::state::learning::quiz::{Counterfactual, ProgramHalt};
+use crate::state::learning::quiz_text;
+use crate::state::page::Page;
+use crate::state::sharing::shared_run::Shared;
 
 split_points! {
     /// The cards of an exercise, and the verdict for the share dialog.

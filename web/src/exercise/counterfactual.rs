@@ -13,16 +13,15 @@ use raft_sim_explain::narration::why::found as describe_result;
 use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 
 use super::chunks::TOOLS;
+use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler::Job;
+use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::WithSome as _;
-use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::learning::quiz::{Asked, Counterfactual};
+use crate::state::learning::quiz_text as texts;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::{BranchEdit, Edit};
-use crate::state::quiz::{Asked, Counterfactual};
-use crate::state::quiz_text as texts;
-use crate::text::common;
-use crate::text::common::steps;
+use crate::text::common::{self, steps};
 use crate::text::language::t;
 
 /// The real time between two steps, in milliseconds.

@@ -8,7 +8,7 @@ use raft_sim_scenario::Scenario;
 
 use super::rule_task::attempt_with;
 use super::{Attempt, Standing, text as texts};
-use crate::state::shared_run::Shared;
+use crate::state::sharing::shared_run::Shared;
 
 /// An exercise of the library.
 pub struct BuiltIn {

@@ -11,11 +11,11 @@ use crate::components::sentence::{PointingSentence, Sentence};
 use crate::dom::direction::directed;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::learning::quiz::{Asked, Halt, Mark, ProgramHalt};
+use crate::state::learning::quiz_text as texts;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::quiz::{Asked, Halt, Mark, ProgramHalt};
-use crate::state::quiz_text as texts;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 

@@ -11,8 +11,8 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::{EditedRule, Rule, Type};
 use raft_sim_scenario::text::Text;
 
-use crate::state::course::Nearly;
-use crate::state::open_run::{OpenRun, Role};
+use crate::state::learning::course::Nearly;
+use crate::state::run::open_run::{OpenRun, Role};
 
 /// The reader's work on an exercise, beside what its run has.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -111,12 +111,12 @@ mod tests {
     use raft_sim_scenario::parse;
 
     use super::*;
-    use crate::state::course::Course;
+    use crate::state::learning::course::Course;
     use crate::state::scenarios;
 
     #[test]
     fn the_course_has_twelve_steps_from_majority_to_may_change_in_term() {
-        let course = Course::read(crate::state::course::RULES).expect("the course");
+        let course = Course::read(crate::state::learning::course::RULES).expect("the course");
         let names: Vec<&str> = course.chapters.iter().map(|lesson| &*lesson.scenario).collect();
         assert_eq!(names, scenarios::RULES.iter().map(|shipped| shipped.name).collect::<Vec<_>>());
         assert_eq!((names.len(), names[0], names[11]), (12, "majority", "may-change-in-term"));
@@ -126,7 +126,7 @@ mod tests {
     /// The first run of each question fails with the rule of the question.
     #[test]
     fn a_rule_that_is_nearly_right_fails_in_a_known_or_simple_run() {
-        let course = Course::read(crate::state::course::RULES).expect("the course");
+        let course = Course::read(crate::state::learning::course::RULES).expect("the course");
         let asked: Vec<_> = course.chapters.iter().filter(|lesson| !lesson.nearly.rule.is_empty()).collect();
         assert_eq!(asked.len(), 7, "the rules that compare two inputs");
         for lesson in asked {

@@ -25,14 +25,14 @@ use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
 use crate::dom::widgets::Prose;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::open_run::OpenRun;
+use crate::state::learning::progress;
+use crate::state::learning::rule_failure::{self, Failure};
+use crate::state::learning::rule_step::FIELD;
+use crate::state::page::{Dialog, Page, use_page};
+use crate::state::place::activity::Layout;
 use crate::state::playback::Edit;
-use crate::state::progress;
-use crate::state::rule_failure::{self, Failure};
-use crate::state::rule_step::FIELD;
+use crate::state::run::open_run::OpenRun;
 use crate::text::language::{authored, t};
 
 /// The button that shares a right rule.

@@ -13,14 +13,14 @@ use super::view::built_in;
 use crate::components::done_sign::DoneSign;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
-use crate::state::course::{Chapter, Course, Nearly};
-use crate::state::open_run::Role;
-use crate::state::quiz::Mark;
-use crate::state::rule_failure::{self, Failure};
-use crate::state::rule_step::go;
-use crate::state::{progress, quiz_text};
+use crate::state::learning::course::{Chapter, Course, Nearly};
+use crate::state::learning::quiz::Mark;
+use crate::state::learning::rule_failure::{self, Failure};
+use crate::state::learning::rule_step::go;
+use crate::state::learning::{progress, quiz_text};
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
+use crate::state::run::open_run::Role;
 use crate::text::language::{authored, t};
 
 /// The button that opens the next step.

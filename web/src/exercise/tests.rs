@@ -10,10 +10,10 @@ use raft_sim_scenario::{Action, Who, format, parse};
 
 use super::hand_in::BuiltIn;
 use super::*;
+use crate::state::learning::quiz::Halt;
 use crate::state::playback::{Applied, Edit, Playback, Travel};
-use crate::state::quiz::Halt;
 use crate::state::scenarios;
-use crate::state::shared_run::Shared;
+use crate::state::sharing::shared_run::Shared;
 
 fn read(text: &str) -> Scenario {
     parse(text).expect("a scenario").scenario

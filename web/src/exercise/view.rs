@@ -11,9 +11,8 @@ use raft_sim_scenario::{Scenario, parse};
 
 use super::chunks::COURSE;
 use super::hand_in::BuiltIn;
-use super::text as texts;
 use super::writing_view::MomentCaption;
-use super::{Attempt, Standing, is_about, rule_view};
+use super::{Attempt, Standing, is_about, rule_view, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::components::reference_view::with_references;
@@ -21,13 +20,14 @@ use crate::dom::copy_and_save::{COPIED, copy};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
 use crate::dom::{browser, loading, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::open_run::{OpenRun, Role};
+use crate::state::learning::rule_step;
+use crate::state::page::{Dialog, Page, use_page};
+use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
-use crate::state::shared_run::Shared;
-use crate::state::{link_base, rule_step};
+use crate::state::run::open_run::{OpenRun, Role};
+use crate::state::sharing::link_base;
+use crate::state::sharing::shared_run::Shared;
 use crate::text::language::t;
 
 /// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.

@@ -8,9 +8,9 @@ use raft_sim_scenario::{MAX_TEXT, clean_text};
 use super::writing_text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::signal::{WithSome as _, react};
-use crate::state::app_state::use_page;
+use crate::state::learning::quiz::Asked;
+use crate::state::page::use_page;
 use crate::state::playback::Edit;
-use crate::state::quiz::Asked;
 use crate::text::language::t;
 
 /// A text field with its button, which is active while the text differs from the submitted one.

@@ -17,11 +17,10 @@ use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::EditedRule;
 
-use super::text as texts;
-use super::{Finding, Search, Stage, Tally, Target};
+use super::{Finding, Search, Stage, Tally, Target, text as texts};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, lazy_script};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 const SCRIPT: &str = "search/search.js";
 

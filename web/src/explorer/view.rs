@@ -7,18 +7,17 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::script::{self, RANDOM_RUNS, StartFrom};
-use super::text as texts;
-use super::{BUDGET, Finding, Stage, Target, budget_error};
+use super::{BUDGET, Finding, Stage, Target, budget_error, text as texts};
 use crate::components::built_in_only::{ToolRefusal, has_programs};
 use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::{Expander, NotLoaded, Prose};
-use crate::state::app_state::{Model, Page, use_page};
+use crate::state::page::tasks::Task;
+use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::side_panel::EVENT_LIST;
-use crate::state::tasks::Task;
+use crate::state::workspace::side_panel::EVENT_LIST;
 use crate::text::language::t;
 
 /// The time limits to choose from, in seconds.

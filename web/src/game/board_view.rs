@@ -13,7 +13,7 @@ use super::win_view::WinCard;
 use crate::components::board::{Board, BoardRows, of_server};
 use crate::dom::flow::{Each, When};
 use crate::dom::{browser, focus};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 type LabelledMove = (Move, Text);

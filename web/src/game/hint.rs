@@ -11,7 +11,7 @@ use raft_sim_classroom::game::{Game, Hint, Hints, Move};
 
 use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::SetIfNew as _;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 static SEARCH: Job = Job::idle();
 

@@ -7,7 +7,7 @@ use raft_sim_scenario::text::Text;
 use super::hint::{self, ShownHint};
 use super::table::{self, with_game};
 use super::text as texts;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The hint: a bold start, and its rest.

@@ -15,8 +15,8 @@ use super::{link, table, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::state::activity::EXERCISES_SECTION;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::EXERCISES_SECTION;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

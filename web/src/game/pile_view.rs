@@ -21,10 +21,10 @@ use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::{CloseButton, Expander};
-use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::facts::Facts;
-use crate::state::paused_message;
-use crate::state::reveal::Checks;
+use crate::state::page::{Page, use_page};
+use crate::state::selection::facts::Facts;
+use crate::state::selection::reveal::Checks;
+use crate::state::selection::{Selection, paused_message};
 use crate::text::language::t;
 
 /// The effect of a pile in a level.

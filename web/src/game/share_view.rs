@@ -9,8 +9,8 @@ use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
 use crate::components::one_file::OneFile;
 use crate::dom::copy_and_save::CopyField;
-use crate::state::app_state::use_page;
-use crate::state::link_base;
+use crate::state::page::use_page;
+use crate::state::sharing::link_base;
 use crate::text::language::t;
 
 /// The share dialog of a level. `embed` creates the field with the embed code from a fragment and a title.

@@ -19,8 +19,8 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::open_game::GameScene;
+use crate::state::learning::open_game::GameScene;
+use crate::state::page::{Dialog, Page, use_page};
 use crate::text::language::{authored, t};
 
 /// The parts of the header in a level: its name, which opens the map, and the ways out.

@@ -17,8 +17,8 @@ use crate::components::sentence::Sentence;
 use crate::dom::flow::When;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
-use crate::state::open_game::{GameScene, OpenGame};
+use crate::state::learning::open_game::{GameScene, OpenGame};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The id of the button that goes on.

@@ -7,7 +7,7 @@ use super::grading::with_results;
 use super::text as texts;
 use crate::dom::flow::When;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::toggle;
 use crate::text::language::t;
 

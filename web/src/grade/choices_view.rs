@@ -8,7 +8,7 @@ use super::text as texts;
 use crate::dom::fields::Labelled;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::{t, verbatim};
 
 /// The fields above the results. A question appears only if the input allows two marks, and then stays.

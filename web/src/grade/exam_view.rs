@@ -11,8 +11,8 @@ use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::NamedTable;
 use crate::dom::copy_and_save::save_file;
-use crate::state::app_state::use_page;
-use crate::state::link_base;
+use crate::state::page::use_page;
+use crate::state::sharing::link_base;
 use crate::text::language::t;
 
 /// Both tables; nothing unless the class has an exam.

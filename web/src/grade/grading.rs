@@ -20,9 +20,9 @@ use crate::dom::dropped::{Located, MAX_FILES};
 use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, text_file};
-use crate::state::app_state::Page;
-use crate::state::exam::ChosenExam;
-use crate::state::homework::AssignedLevels;
+use crate::state::learning::exam::ChosenExam;
+use crate::state::learning::homework::AssignedLevels;
+use crate::state::page::Page;
 use crate::state::scenarios;
 use crate::text::common;
 

@@ -14,7 +14,7 @@ use super::grading::with_results;
 use super::results_view::{SaveResults, input_cells, input_heads};
 use super::table_view::StudentTable;
 use super::text as texts;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The table; nothing if the class has no levels.

@@ -12,8 +12,8 @@ use super::slices::in_slices;
 use super::table_view::StudentTable;
 use super::text as texts;
 use crate::dom::copy_and_save::{download, file_url, save_file};
-use crate::state::app_state::{Page, use_page};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The most events of a run with a report.

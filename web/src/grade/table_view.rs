@@ -9,7 +9,7 @@ use crate::dom::browser;
 use crate::dom::charts::NamedTable;
 use crate::dom::fields::Labelled;
 use crate::dom::flow::{Anew, When};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The number of rows in a part.

@@ -22,9 +22,9 @@ use crate::dom::flow::{Each, When};
 use crate::dom::js;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::versions::StorageWarning;
-use crate::state::app_state::{Page, use_page};
-use crate::state::exam::ChosenExam;
-use crate::state::homework::AssignedLevels;
+use crate::state::learning::exam::ChosenExam;
+use crate::state::learning::homework::AssignedLevels;
+use crate::state::page::{Page, use_page};
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 

@@ -14,16 +14,15 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::marks::Columns;
 
-use super::text as texts;
-use super::{Known, Quorum, Safety, safety};
+use super::{Known, Quorum, Safety, safety, text as texts};
 use crate::dom::browser;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::geometry::draw;
 use crate::drawing::history::ListedRecord;
 use crate::drawing::painter::fact_of;
 use crate::drawing::spacetime::Frame;
-use crate::state::app_state::{Model, Page};
-use crate::state::highlight::{Highlight, HighlightNotes};
+use crate::state::page::{Model, Page};
+use crate::state::selection::highlight::{Highlight, HighlightNotes};
 
 /// The number of lines at the end of the event list that can be shaded.
 const MAX_SHADED_LINES: usize = 2_000;

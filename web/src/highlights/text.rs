@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, text};
 
 use super::{Ballot, Belief, Half, Known, Quorum, Safety, Side, Standing};
-use crate::state::highlight::Highlight;
+use crate::state::selection::highlight::Highlight;
 use crate::text::common::{length, letter, list, role, said};
 
 /// The button that opens the highlights.

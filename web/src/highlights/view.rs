@@ -6,16 +6,15 @@ use raft_sim_engine::world::outside::Reportable;
 use raft_sim_scenario::text::Text;
 
 use super::marks::safety_in;
-use super::text as texts;
-use super::{Known, Quorum};
+use super::{Known, Quorum, text as texts};
 use crate::components::reference_view::WithReferences;
 use crate::dom::flow::Repeat;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
-use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::highlight::Highlight;
-use crate::state::keymap;
-use crate::state::keymap::Command;
+use crate::state::keymap::{self, Command};
+use crate::state::page::{Page, use_page};
+use crate::state::selection::Selection;
+use crate::state::selection::highlight::Highlight;
 use crate::state::workspace::Fold;
 use crate::text::language::t;
 

@@ -19,8 +19,9 @@ use crate::dom::flow::{Each, Repeat, When};
 use crate::dom::widgets::Expander;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::spacetime::ENDS;
-use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The label [`texts::LOCK`] names this time.

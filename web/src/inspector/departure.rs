@@ -10,8 +10,9 @@ use raft_sim_scenario::text;
 
 use crate::dom::flow::When;
 use crate::dom::signal::{WithSome as _, react};
-use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
+use crate::state::selection::Selection;
 use crate::text::common;
 use crate::text::language::t;
 

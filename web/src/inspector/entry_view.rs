@@ -10,7 +10,7 @@ use super::heading;
 use super::history_view::HistoryList;
 use super::reason_view::{ReasonBox, explanation};
 use crate::components::reference_view::WithReferences;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The card. The entry can have left all logs, or not exist yet.

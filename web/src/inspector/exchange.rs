@@ -15,10 +15,10 @@ use raft_sim_scenario::text::Text;
 use raft_sim_suite::readable::readable_value;
 
 use crate::state::embed_options::{Control, EmbedOptions};
-use crate::state::facts::Facts;
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
-use crate::state::reveal::Checks;
+use crate::state::selection::facts::Facts;
+use crate::state::selection::reveal::Checks;
 use crate::text::common;
 
 /// The content of the card at one moment.

@@ -14,9 +14,10 @@ use crate::dom::browser;
 use crate::dom::flow::{Anew, Each, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap::{self, Command};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The fields of the message, its checks, and the buttons that step through its exchange.

@@ -5,7 +5,7 @@ use raft_sim_scenario::text::Text;
 
 use crate::dom::browser;
 use crate::dom::widgets::{CloseButton, Expander};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// A name and actions that stay in place, above content that scrolls.

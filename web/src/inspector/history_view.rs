@@ -10,8 +10,9 @@ use super::departure::{ReturnButton, depart, departure};
 use super::reason_view::{NameStyle, with_names};
 use super::text as texts;
 use crate::dom::flow::Each;
-use crate::state::app_state::{Selection, use_page};
 use crate::state::embed_options::Control;
+use crate::state::page::use_page;
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The number of latest lines that fit between a server's state and its actions.

@@ -15,9 +15,9 @@ use crate::dom::fields::NumberField;
 use crate::dom::flow::{Each, When};
 use crate::drawing::links::Link;
 use crate::inspector::text;
-use crate::state::actions::message_action;
-use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
+use crate::state::page::use_page;
+use crate::state::run::actions::message_action;
 use crate::text::common;
 use crate::text::language::t;
 

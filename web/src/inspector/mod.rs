@@ -1,5 +1,5 @@
 //! The cards: those of the cluster, a server, an entry, a client, a link and a followed message, and the plain ones of
-//! chapters and levels. `state/reveal.rs` says what they may show.
+//! chapters and levels. `state/selection/reveal.rs` says what they may show.
 //!
 //! Each card has the same order: name, reason, state, history, actions. `raft_sim_explain::inspect` writes the reasons
 //! and histories, and `app/cards.rs` adds the parts that belong to other features.

@@ -6,7 +6,8 @@ use raft_sim_scenario::text::Text;
 
 use super::fields::{self, OVERVIEW};
 use crate::dom::flow::Each;
-use crate::state::app_state::{Selection, use_page};
+use crate::state::page::use_page;
+use crate::state::selection::Selection;
 use crate::text::common;
 use crate::text::language::t;
 

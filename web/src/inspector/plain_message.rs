@@ -14,12 +14,12 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
 use super::plain_state::last_entries;
-use crate::state::course::Course;
-use crate::state::facts::Facts;
-use crate::state::open_lesson::OpenLesson;
-use crate::state::paused_message;
+use crate::state::learning::course::Course;
+use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::playback::Playback;
-use crate::state::reveal::Checks;
+use crate::state::selection::facts::Facts;
+use crate::state::selection::paused_message;
+use crate::state::selection::reveal::Checks;
 
 /// The reader's progress in the course.
 struct Knowledge<'a> {

@@ -15,7 +15,7 @@ use raft_sim_scenario::text::Text;
 
 use super::fields::applied_value;
 use crate::state::playback::Playback;
-use crate::state::server_fields;
+use crate::state::selection::server_fields;
 use crate::text::common;
 
 /// The number of entries that a field lists.

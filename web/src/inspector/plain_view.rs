@@ -7,7 +7,7 @@ use super::frame_view::CardFrame;
 use super::{plain_message, plain_state};
 use crate::components::message_card::{CardFields, SelectedMessage};
 use crate::dom::flow::Anew;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 
 /// The state of a server, an entry or a client.
 #[component]

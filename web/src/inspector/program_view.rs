@@ -7,7 +7,7 @@ use raft_sim_scenario::text::Text;
 
 use super::program_fields::{self, VariableRow, VariableTable};
 use crate::dom::flow::{Repeat, When};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The values that the latest restart of the selected server lost, and its variables now.

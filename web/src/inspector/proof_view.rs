@@ -8,15 +8,14 @@ use raft_sim_engine::checks::linearizability::Check;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
-use super::clients;
-use super::clients::{Answer, MAX_WORK, Placement, Proof, Step, WORK_PER_PIECE};
+use super::clients::{self, Answer, MAX_WORK, Placement, Proof, Step, WORK_PER_PIECE};
 use super::text as texts;
 use crate::components::reference_view::with_references;
+use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler::Job;
-use crate::dom::{browser, scheduler};
+use crate::dom::scheduler::{self, Job};
 use crate::drawing::geometry::tenths;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The running check. A new check ends the old one.

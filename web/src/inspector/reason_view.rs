@@ -17,7 +17,8 @@ use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::drawing::ServerState;
-use crate::state::app_state::{Selection, use_page};
+use crate::state::page::use_page;
+use crate::state::selection::Selection;
 use crate::text::language::{in_language, server_names, t};
 
 /// While the run plays, the next explanation waits this many times as long as the last one took.

@@ -15,8 +15,8 @@ use super::store_view::StoreContents;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Page, use_page};
-use crate::state::server_fields;
+use crate::state::page::{Page, use_page};
+use crate::state::selection::server_fields;
 use crate::text::common;
 use crate::text::language::t;
 

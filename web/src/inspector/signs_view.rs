@@ -6,15 +6,14 @@
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::text::Text;
 
-use super::clients;
 use super::proof_view::EffectTimes;
-use super::text as texts;
+use super::{clients, text as texts};
 use crate::dom::browser;
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::geometry::{draw, tenths};
 use crate::drawing::painter::{Painter, overlay};
 use crate::drawing::spacetime::Frame;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::state::playback::Playback;
 
 // The border around an emphasized bar and its label, in pixels.

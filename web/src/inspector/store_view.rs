@@ -9,7 +9,7 @@ use super::server_view::watch_server;
 use super::text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The keys and values of a server, and its pending writes in grey.

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::search::{Offer, Opens};
 use super::search_view::{self, Inquiry, SearchResults};
 use crate::dom::loading::split_points;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 split_points! {
     /// The search in the library.

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use super::Section;
 use super::next_story::LastSection;
 use crate::dom::browser;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 /// The way by which the reader has left.
 pub enum Exit {

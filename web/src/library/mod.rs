@@ -30,9 +30,9 @@ use raft_sim_picture::{Arrangement, Picture, Seating, View};
 use raft_sim_scenario::text::Text;
 
 use self::text as texts;
-use crate::state::activity::{COURSE_SECTION, EXERCISES_SECTION};
-use crate::state::course::{Chapter, Course};
-use crate::state::lesson_text;
+use crate::state::learning::course::{Chapter, Course};
+use crate::state::learning::lesson_text;
+use crate::state::place::activity::{COURSE_SECTION, EXERCISES_SECTION};
 
 /// The stories that a newcomer reads first.
 pub const FIRST_STORIES: [&str; 4] = ["first-election", "write-and-commit", "leader-crash", "minority-leader-and-heal"];

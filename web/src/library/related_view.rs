@@ -8,13 +8,12 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::Section;
 use super::next_story::{LastSection, next_story};
-use super::text as texts;
+use super::{Section, text as texts};
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
-use crate::state::app_state::{Page, use_page};
-use crate::state::course::Course;
+use crate::state::learning::course::Course;
+use crate::state::page::{Page, use_page};
 use crate::text::common;
 use crate::text::language::t;
 

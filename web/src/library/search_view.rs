@@ -19,11 +19,12 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::log_advice::LogAdvice;
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::side_panel::PROGRAM;
-use crate::state::tasks::Task;
-use crate::state::{answer_link, own_cluster};
+use crate::state::learning::answer_link;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Dialog, Page, use_page};
+use crate::state::place::activity::Layout;
+use crate::state::run::own_cluster;
+use crate::state::workspace::side_panel::PROGRAM;
 use crate::text::language::{in_language, t, verbatim};
 
 /// The question of the reader, and the offers of the page.

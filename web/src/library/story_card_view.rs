@@ -12,16 +12,15 @@ use raft_sim_picture::Picture;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::{parse, text};
 
-use super::card_picture;
-use super::text as texts;
+use super::{card_picture, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::drawing::still::StillPicture;
-use crate::state::app_state::use_page;
-use crate::state::progress;
-use crate::state::share_form::Form;
+use crate::state::learning::progress;
+use crate::state::page::use_page;
+use crate::state::sharing::share_form::Form;
 use crate::text::language::{in_language, t};
 
 /// The number of moves between two looks at the clock.

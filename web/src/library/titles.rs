@@ -10,8 +10,8 @@ use raft_sim_scenario::text::Text;
 
 use super::search::{Offer, Opens, trial_offer};
 use super::{Section, practice, title_in};
-use crate::state::course::Course;
-use crate::state::lesson_text;
+use crate::state::learning::course::Course;
+use crate::state::learning::lesson_text;
 
 /// A query that may repeat a title.
 pub(super) struct TitleQuery {

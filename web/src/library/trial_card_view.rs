@@ -6,8 +6,8 @@ use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text;
 
 use crate::components::place_link::PlaceLink;
-use crate::state::app_state::use_page;
-use crate::state::share_form::Form;
+use crate::state::page::use_page;
+use crate::state::sharing::share_form::Form;
 use crate::text::language::{in_language, t};
 
 /// The cards of all trials. They have no pictures, which would give the answers away.

@@ -13,8 +13,7 @@ use super::next_story::LastSection;
 use super::search_view::SearchField;
 use super::story_card_view::StoryCards;
 use super::trial_card_view::TrialCards;
-use super::{FIRST_STORIES, Section};
-use super::{search_text, text as texts};
+use super::{FIRST_STORIES, Section, search_text, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::components::reference_view::with_references;
@@ -22,10 +21,9 @@ use crate::dom::flow::Anew;
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::library;
-use crate::state::answer_link;
-use crate::state::app_state::{Page, use_page};
-use crate::state::course::Course;
-use crate::state::progress;
+use crate::state::learning::course::Course;
+use crate::state::learning::{answer_link, progress};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The id of the search field.

@@ -21,12 +21,11 @@ use crate::dom::copy_and_save::save_file;
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Repeat, When};
-use crate::dom::scheduler;
-use crate::dom::scheduler::Job;
+use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::{Page, use_page};
-use crate::state::link_base;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
+use crate::state::sharing::link_base;
 use crate::text::language::{t, verbatim};
 
 /// The numbers of runs to choose from.

@@ -12,8 +12,8 @@ use crate::dom::copy_and_save::save_file;
 use crate::dom::flow::{Each, When};
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::use_page;
-use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
+use crate::state::page::use_page;
+use crate::state::workspace::side_panel::{Panel, PanelId, scroll_to_top};
 use crate::text::language::{t, verbatim};
 
 /// The panel, as `app/side_panel.rs` lists it.

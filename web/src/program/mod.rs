@@ -12,8 +12,8 @@ pub mod text;
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::stages;
 
-use crate::state::open_run::Servers;
 use crate::state::playback::{Playback, for_program};
+use crate::state::run::open_run::Servers;
 
 /// The name of each stage, and the part of Raft that it tests. This copy keeps their scenarios out of the download.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
@@ -101,7 +101,7 @@ mod tests {
     use raft_sim_scenario::Scenario;
 
     use super::*;
-    use crate::state::open_run::OpenRun;
+    use crate::state::run::open_run::OpenRun;
 
     fn read(lines: &str) -> Scenario {
         raft_sim_scenario::parse(&format!("raft 1\n{lines}\n")).expect("a scenario").scenario
@@ -148,7 +148,7 @@ mod tests {
     fn the_reason_against_a_line_that_the_page_writes_does_not_quote_it() {
         let written =
             ["bug double-vote", "rule majority = 1", "protocol multi-paxos", "servers 3\nat 1s add S4"].map(read);
-        for scenario in written.into_iter().chain([crate::state::first_run::with_value()]) {
+        for scenario in written.into_iter().chain([crate::state::run::first_run::with_value()]) {
             let reason = for_program(&scenario).expect_err("only the built-in servers can play it");
             assert!(!reason.contains('`') && !reason.contains("line"), "{reason}");
         }

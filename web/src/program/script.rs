@@ -22,8 +22,8 @@ use super::{Playing, Test, result_without_failure, stored, text as texts};
 use crate::dom::copy_and_save::save_file;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js, lazy_script, scheduler, text_file};
-use crate::state::app_state::Page;
-use crate::state::tasks::Task;
+use crate::state::page::Page;
+use crate::state::page::tasks::Task;
 use crate::state::workspace::PROGRAM;
 use crate::text::language::t;
 

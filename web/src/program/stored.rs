@@ -11,7 +11,7 @@ use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js, storage};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The id of the editor.

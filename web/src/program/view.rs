@@ -13,10 +13,10 @@ use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::{NotLoaded, OuterLink, Prose};
-use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
-use crate::state::side_panel::{PROGRAM, Panel, scroll_to_top};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
+use crate::state::workspace::side_panel::{PROGRAM, Panel, scroll_to_top};
 use crate::text::language::{t, verbatim};
 
 /// The panel, as `app/side_panel.rs` lists it. The browser stores the code for the page itself, like saved runs, so an

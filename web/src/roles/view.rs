@@ -19,10 +19,11 @@ use crate::drawing::canvas::{Access, Canvas};
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::fact_of;
 use crate::drawing::{diagram_size, translated};
-use crate::state::app_state::{Model, Page, Selection, use_page};
-use crate::state::chronicle::transitions_in;
+use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::reveal::{Reasons, Reveal};
+use crate::state::selection::Selection;
+use crate::state::selection::reveal::{Reasons, Reveal};
+use crate::state::story::chronicle::transitions_in;
 use crate::state::workspace::DiagramKind;
 use crate::text::language::t;
 

@@ -18,9 +18,9 @@ use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::Prose;
 use crate::dom::{browser, js, scheduler};
-use crate::state::app_state::{Page, use_page};
-use crate::state::rule_failure::{self, Failure};
-use crate::state::tasks::Task;
+use crate::state::learning::rule_failure::{self, Failure};
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::text::language::{t, verbatim};
 
 /// True if the search finds a rule by its expression or its reason.

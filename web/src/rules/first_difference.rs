@@ -12,12 +12,11 @@ use raft_sim_scenario::text::Text;
 
 use super::text as texts;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler;
-use crate::dom::scheduler::Job;
+use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
-use crate::state::app_state::{Page, use_page};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::text::common::moment;
 use crate::text::language::t;
 

@@ -10,10 +10,9 @@ use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, Reads};
 
-use super::expressions_view::ExpressionList;
-use super::text as texts;
+use super::expressions_view::{self, ExpressionList};
 use super::title_text::title;
-use super::{effect, expressions_view, is_found, rules_of, switched};
+use super::{effect, is_found, rules_of, switched, text as texts};
 use crate::components::built_in_only::has_programs;
 use crate::components::reference_view::section_tag;
 use crate::dom::browser;
@@ -22,13 +21,13 @@ use crate::dom::icons::DownIcon;
 use crate::dom::signal::react;
 use crate::dom::widgets::Expander;
 use crate::drawing::ClusterState;
-use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Edit;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
-use crate::state::side_panel::{Panel, RULES as ID, scroll_to_top};
-use crate::state::tasks::Task;
+use crate::state::workspace::side_panel::{Panel, RULES as ID, scroll_to_top};
 use crate::text::language::{t, verbatim};
 
 /// Opens the list. The same key closes it.

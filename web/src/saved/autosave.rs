@@ -8,9 +8,9 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::{format, parse};
 
 use crate::dom::storage::{self, Refusal};
-use crate::state::app_state::Page;
-use crate::state::chapter_link;
-use crate::state::open_run::{Extras, Role, Servers};
+use crate::state::learning::chapter_link;
+use crate::state::page::Page;
+use crate::state::run::open_run::{Extras, Role, Servers};
 
 const LAST_KEY: &str = "last";
 /// A copy of the link if its run was only watched. Earlier releases store none, so their runs count as edited.

@@ -3,7 +3,7 @@
 use raft_sim_engine::share_link::{self, Source, View};
 
 use super::{SavedBranch, SavedRun, clean, fitting};
-use crate::state::open_run::{Extras, Role, Servers};
+use crate::state::run::open_run::{Extras, Role, Servers};
 
 impl SavedRun {
     /// Returns the saved form of the open run, without a name. It has those of the branches that are [`fitting`].

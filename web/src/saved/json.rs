@@ -30,7 +30,7 @@ use raft_sim_traces::value::Value;
 use super::{
     CheckedRuns, LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, clean, raw_json, saved_branch,
 };
-use crate::state::progress::Done;
+use crate::state::learning::progress::Done;
 
 /// The end of the year 9999, in milliseconds since 1970. No real clock is past it.
 const TIMESTAMP_LIMIT: u64 = 253_402_300_800_000;

@@ -5,7 +5,7 @@ use raft_library::levels;
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::Sheet;
 
-use crate::state::story_keys::MAX_LINES;
+use crate::state::story::story_keys::MAX_LINES;
 
 /// Returns the shorter win of each level. The moves of the file are played, so only real wins count.
 pub fn wins(own: &str, other: &str) -> Option<String> {

@@ -29,7 +29,7 @@ pub mod text;
 use raft_core::compact;
 use raft_sim_engine::share_link::MAX_LINK;
 
-use crate::state::progress::Done;
+use crate::state::learning::progress::Done;
 
 pub use self::checked_runs::CheckedRuns;
 pub use self::json::{ReadError, SavedRunError};

@@ -16,10 +16,10 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js};
-use crate::state::app_state::{Page, use_page};
-use crate::state::course::Course;
-use crate::state::tasks::Task;
-use crate::state::{chapter_link, lesson_text};
+use crate::state::learning::course::Course;
+use crate::state::learning::{chapter_link, lesson_text};
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::text::common;
 use crate::text::language::t;
 

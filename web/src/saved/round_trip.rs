@@ -18,7 +18,7 @@ use raft_sim_scenario::parse;
 use raft_sim_scenario::pointer::caption_of;
 
 use super::{SavedBranch, SavedRun, SavedRunList};
-use crate::state::activity::{END, Layout};
+use crate::state::place::activity::{END, Layout};
 use crate::state::playback::{Edit, Playback};
 
 const FAULTS: &[&str] = &["crash", "restart", "pause", "resume", "isolate", "timeout"];

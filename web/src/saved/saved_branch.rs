@@ -13,7 +13,7 @@ use raft_sim_traces::value::Value;
 
 use super::json::{read_string, write_string};
 use super::{clean, raw_json};
-use crate::state::supplied_texts::without_needless_list;
+use crate::state::run::supplied_texts::without_needless_list;
 
 /// The maximum number of bytes for a branch in the text form, without its link.
 const MAX_OVERHEAD: usize = 400;

@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::{CheckedRuns, MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
 use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 const SAVED_KEY: &str = "saved";
 

@@ -9,8 +9,8 @@ use crate::components::modal::DialogButton;
 use crate::dom::flow::{Each, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
-use crate::state::app_state::{Dialog, use_page};
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Dialog, use_page};
 use crate::text::language::{self, t};
 
 /// The number of stories in the short list. The dialog has all.

@@ -21,9 +21,9 @@ use crate::dom::copy_and_save::{CopyField, file_url, url_of};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
-use crate::state::app_state::{Page, use_page};
-use crate::state::link_base;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::{LOOKAHEAD, Playback};
+use crate::state::sharing::link_base;
 use crate::text::language::{self, t};
 
 /// The maximum number of events for an export on the page, which is that of the viewer. `raftlab` has no such limit.

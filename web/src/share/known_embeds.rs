@@ -1,12 +1,12 @@
 //! The inline embeds that an author has made of a story. Links in the author's text name their ids, so *Share* must
-//! offer the same embeds again after each correction. `state/story_keys.rs` finds the stored line of a story.
+//! offer the same embeds again after each correction. `state/story/story_keys.rs` finds the stored line of a story.
 
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::embed_form::EmbedForm;
 use super::embed_snippets::Theme;
-use crate::state::story_keys::StoryKeys;
+use crate::state::story::story_keys::StoryKeys;
 use crate::state::workspace::DiagramKind;
 use crate::text::common;
 
@@ -147,7 +147,7 @@ mod tests {
     use raft_sim_scenario::parse;
 
     use super::*;
-    use crate::state::story_keys::MAX_LINES;
+    use crate::state::story::story_keys::MAX_LINES;
 
     fn keys(title: &str, steps: &str, saved_story: Option<&str>) -> StoryKeys {
         let scenario = parse(&format!("raft 1\ntitle {title}\n{steps}")).expect("a scenario").scenario;

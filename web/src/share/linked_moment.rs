@@ -11,7 +11,7 @@ use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, is_story, stops_in};
 use raft_sim_scenario::Scenario;
 
-use crate::state::activity::stop_name;
+use crate::state::place::activity::stop_name;
 use crate::state::playback::Playback;
 
 /// A moment as a link addresses it. It contains no scenario, because the author can still change the title.

@@ -10,7 +10,7 @@ use super::linked_moment::LinkedMoment;
 use super::{subject_view, text as texts};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::text::language::t;
 
 /// The maximum number of a run's `mark` actions that become moments.

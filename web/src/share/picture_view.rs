@@ -15,8 +15,8 @@ use super::moments::{MomentField, TickBox, moments};
 use super::text as texts;
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::flow::Anew;
-use crate::state::app_state::use_page;
-use crate::state::link_base;
+use crate::state::page::use_page;
+use crate::state::sharing::link_base;
 use crate::text::common;
 use crate::text::language::t;
 

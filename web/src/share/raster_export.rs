@@ -19,7 +19,7 @@ use super::text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::NotLoaded;
 use crate::dom::{js, lazy_script};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The script that makes the pixels.

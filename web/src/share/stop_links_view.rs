@@ -17,8 +17,8 @@ use crate::dom::fields::{Choice, Labelled, for_code};
 use crate::dom::flow::{Anew, When};
 use crate::dom::storage;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Page, use_page};
-use crate::state::story_keys::{EMBEDS, StoryKeys};
+use crate::state::page::{Page, use_page};
+use crate::state::story::story_keys::{EMBEDS, StoryKeys};
 use crate::text::language::t;
 
 /// The known embeds of the open story, and the one that the form edits.

@@ -16,11 +16,11 @@ use crate::dom::flow::When;
 use crate::dom::widgets::OuterLink;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
-use crate::state::link_base;
-use crate::state::mode::ByHand;
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
 use crate::state::playback::{self, Playback, Reader};
+use crate::state::sharing::link_base;
+use crate::state::story::mode::ByHand;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

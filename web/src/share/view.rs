@@ -15,10 +15,10 @@ use crate::components::title_field::TitleField;
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::link_base;
+use crate::state::page::{Dialog, Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::shared_run::Shared;
+use crate::state::sharing::link_base;
+use crate::state::sharing::shared_run::Shared;
 use crate::text::language::t;
 
 /// The dialog that shares the run. `lacks` describes the parts that the link leaves out, `shared` is the meaning of

@@ -8,14 +8,13 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::why::Cone;
 use raft_sim_scenario::text::Text;
 
-use super::text as texts;
-use super::view;
+use super::{text as texts, view};
 use crate::dom::browser;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::geometry::draw;
 use crate::drawing::painter::fact_of;
 use crate::drawing::spacetime::{DrawnMessage, Progress};
-use crate::state::app_state::{Model, Page, use_page};
+use crate::state::page::{Model, Page, use_page};
 use crate::text::language::t;
 
 /// The maximum number of arrows in each direction of time.

@@ -6,7 +6,7 @@ use raft_sim_engine::world::network::Place;
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::geometry::{Point, circle, draw};
 use crate::drawing::spacetime::{DrawnMessage, Frame, Progress};
-use crate::state::app_state::Model;
+use crate::state::page::Model;
 
 /// The radius of the circle around an emphasized event.
 const MARK_RADIUS: f64 = 6.0;

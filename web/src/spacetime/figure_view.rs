@@ -19,7 +19,7 @@ use crate::drawing::canvas::{Access, Canvas};
 use crate::drawing::geometry::scrub;
 use crate::drawing::spacetime::figure;
 use crate::drawing::{diagram_size, translated};
-use crate::state::app_state::{Model, Page, use_page};
+use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
 

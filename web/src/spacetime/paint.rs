@@ -11,7 +11,7 @@ use super::view::{DiagramState, MAX_TICKS, shown_frame};
 use crate::drawing::geometry::{Point, draw, scrub, tenths};
 use crate::drawing::painter::Painter;
 use crate::drawing::spacetime::{BASELINE_OFFSET, Caption, Drawing, ENDS, Frame, MAX_CAPTIONS};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::state::playback::Playback;
 use crate::text::common;
 

@@ -12,7 +12,7 @@ use super::zoom::Zoom;
 use crate::dom::zoom::window_rect;
 use crate::drawing::geometry::scrub;
 use crate::drawing::painter::point_in;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 /// The gesture of the reader in the diagram.
 #[derive(Default)]

@@ -63,7 +63,7 @@ use raft_sim_explain::storyboard::{first_shown_event, without_setup};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 
-use super::open_run::OpenRun;
+use super::run::open_run::OpenRun;
 use crate::drawing::history::History;
 
 use auto_pace::AutoPace;

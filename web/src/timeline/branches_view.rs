@@ -16,11 +16,11 @@ use crate::dom::icons::ForkIcon;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::geometry::tenths;
-use crate::state::app_state::{Dialog, use_page};
-use crate::state::branch_name::first_difference;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Dialog, use_page};
 use crate::state::playback::{BranchEdit, Edit, Playback};
-use crate::state::popover::Popover;
-use crate::state::tasks::Task;
+use crate::state::run::branch_name::first_difference;
+use crate::state::workspace::popover::Popover;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -19,12 +19,11 @@ use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, for_code};
 use crate::dom::flow::When;
-use crate::state::app_state::{Model, Page, use_page};
-use crate::state::keymap;
-use crate::state::keymap::Command;
+use crate::state::keymap::{self, Command};
+use crate::state::page::tasks::Task;
+use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::{InVain, Playback, SearchEnd};
-use crate::state::popover::Popover;
-use crate::state::tasks::Task;
+use crate::state::workspace::popover::Popover;
 use crate::text::common;
 use crate::text::language::t;
 

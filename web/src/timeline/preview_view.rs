@@ -12,7 +12,7 @@ use crate::dom::signal::WithSome as _;
 use crate::drawing::geometry::tenths;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 

@@ -10,10 +10,10 @@ use crate::components::place_link::BackToStoryLink;
 use crate::dom::browser;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::icons::{BackIcon, ForwardIcon, PauseIcon, PlayIcon};
-use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::{Control, Part};
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::{Pace, Playback};
-use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The control bar. Its children are the buttons at its end.

@@ -10,10 +10,10 @@ use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::icons::UndoIcon;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Travel;
-use crate::state::undo::{self, Surprise, UndoState};
+use crate::state::run::undo::{self, Surprise, UndoState};
 use crate::text::common::{self, moment};
 use crate::text::language::t;
 

@@ -20,9 +20,9 @@ use raft_sim_traces::{MOST_BYTES, Reading, Report, Sighting, TraceError};
 
 use super::{Walk, quote, text as texts};
 use crate::dom::{browser, scheduler, text_file};
-use crate::state::app_state::Page;
-use crate::state::failed_run;
-use crate::state::open_run::{OpenRun, Servers};
+use crate::state::page::Page;
+use crate::state::run::failed_run;
+use crate::state::run::open_run::{OpenRun, Servers};
 
 /// The longest time of one slice of reading, in microseconds. It fits into a frame.
 const SLICE_MICROS: u64 = 10_000;

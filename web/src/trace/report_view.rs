@@ -9,8 +9,8 @@ use super::desk::TraceDesk;
 use super::text as texts;
 use crate::components::reference_view::with_references;
 use crate::dom::log_advice::LogAdvice;
-use crate::state::app_state::use_page;
-use crate::state::tasks::Task;
+use crate::state::page::tasks::Task;
+use crate::state::page::use_page;
 use crate::text::language::{t, verbatim};
 
 const MAX_LISTED_FINDINGS: usize = 8;

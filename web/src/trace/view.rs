@@ -16,7 +16,7 @@ use crate::components::modal::Modal;
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::Anew;
 use crate::dom::widgets::Prose;
-use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::page::{Dialog, Page, use_page};
 use crate::text::language::t;
 
 /// The maximum number of events that are taken from the page's own run.

@@ -18,8 +18,8 @@ use crate::dom::dropdown::Dropdown;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
-use crate::state::side_panel::SETTINGS;
+use crate::state::page::{Page, use_page};
+use crate::state::workspace::side_panel::SETTINGS;
 use crate::text::language::t;
 
 /// The id of the card's heading.

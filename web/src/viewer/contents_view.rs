@@ -12,7 +12,7 @@ use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, js, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::{Edit, Reader, StoryCommand};
 use crate::text::common;
 use crate::text::language::{authored, t};

@@ -10,10 +10,11 @@ use crate::dom::flow::When;
 use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, focus, scheduler};
-use crate::state::activity::{END, Layout};
-use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap::Command;
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::{END, Layout};
 use crate::state::playback::{Autoplay, Playback, Reader, StoryCommand};
+use crate::state::selection::Selection;
 use crate::state::workspace::DiagramKind;
 use crate::text::language::t;
 

@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 
 use crate::dom::signal::react;
-use crate::state::app_state::{PICTURE_SUMMARY, use_page};
+use crate::state::page::{PICTURE_SUMMARY, use_page};
 use crate::state::playback::{CoverPhase, Playback, StoryCommand};
 use crate::text::language::t;
 

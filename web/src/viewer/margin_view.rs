@@ -10,8 +10,9 @@ use crate::components::message_card::MessageCard;
 use crate::dom::flow::When;
 use crate::dom::scheduler;
 use crate::dom::signal::{WithSome as _, react};
-use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::facts::Facts;
+use crate::state::page::{Page, use_page};
+use crate::state::selection::Selection;
+use crate::state::selection::facts::Facts;
 use crate::text::language::t;
 
 /// The margin. `www/styles/viewer.css` shows either its card or its button.

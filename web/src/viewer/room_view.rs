@@ -15,10 +15,10 @@ use super::text as texts;
 use crate::components::stop_view::other_messages_label;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::{Page, use_page};
+use crate::state::learning::quiz::Asked;
+use crate::state::learning::quiz_text;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Reader;
-use crate::state::quiz::Asked;
-use crate::state::quiz_text;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

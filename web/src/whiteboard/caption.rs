@@ -14,7 +14,7 @@ use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::{Scenario, Step};
 
 use super::{sandbox, session};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::state::playback::{Edit, Playback, TypedCaptions};
 use crate::text::common;
 

@@ -17,7 +17,7 @@ use crate::dom::browser;
 use crate::dom::events::{on_enter, select_all};
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::language::{authored, t, verbatim};
 

@@ -7,7 +7,7 @@ use crate::components::board::BoardState;
 use crate::dom::signal::react;
 use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 
 const CARD: &str = ".message-card";
 const CHECK: &str = ".check.decides";

@@ -19,8 +19,8 @@ use raft_sim_scenario::{Scenario, text};
 use super::session::{self, StoryStore};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::{browser, scheduler};
-use crate::state::activity::Layout;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
+use crate::state::place::activity::Layout;
 use crate::text::common;
 
 /// The state of the table.

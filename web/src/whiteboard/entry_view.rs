@@ -18,7 +18,7 @@ use crate::dom::events::select_all;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::{t, verbatim};
 
 const SEPARATORS: [char; 2] = [' ', ','];

@@ -11,8 +11,9 @@ use super::text as texts;
 use crate::components::board::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
-use crate::state::app_state::{Selection, use_page};
+use crate::state::page::use_page;
 use crate::state::playback::Edit;
+use crate::state::selection::Selection;
 use crate::text::language::{t, verbatim};
 
 pub(super) const ALL_MESSAGES: Select = Select { link: None, kind: None, which: Which::All };

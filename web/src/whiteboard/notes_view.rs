@@ -11,8 +11,8 @@ use crate::components::place_link::PlaceLink;
 use crate::dom::browser;
 use crate::dom::copy_and_save::save_file;
 use crate::dom::flow::Anew;
-use crate::state::app_state::{Page, use_page};
-use crate::state::mode::ByHand;
+use crate::state::page::{Page, use_page};
+use crate::state::story::mode::ByHand;
 use crate::text::language::t;
 
 #[component]

@@ -17,10 +17,11 @@ use crate::components::board::mark_deciding;
 use crate::components::message_card::MessageCard;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::facts::Facts;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::reveal::Checks;
+use crate::state::selection::Selection;
+use crate::state::selection::facts::Facts;
+use crate::state::selection::reveal::Checks;
 use crate::text::language::t;
 
 /// The panel. It keeps its width, so the rows never move.

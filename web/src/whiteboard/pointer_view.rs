@@ -14,7 +14,8 @@ use super::story::position;
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::page::{Page, use_page};
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The signals from which the selection follows, at one time.

@@ -15,7 +15,7 @@ use crate::dom::flow::Each;
 use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
 /// The fields whose text is part of the story. All others keep the browser's own undo.

@@ -8,10 +8,10 @@ use raft_sim_scenario::text;
 use super::caption;
 use super::session::{self, Session, StoryStore};
 use crate::dom::signal::react;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, Topic};
+use crate::state::page::{Page, Topic};
+use crate::state::place::activity::Layout;
 use crate::state::playback::Travel;
-use crate::state::undo;
+use crate::state::run::undo;
 use crate::state::workspace::STOPS;
 
 /// Undoes or redoes the last change of the sandbox.

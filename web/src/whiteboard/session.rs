@@ -25,13 +25,13 @@ use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 use super::{caption, sandbox, text as texts};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
-use crate::state::activity::{Layout, Sandbox};
-use crate::state::app_state::{Dialog, Page};
-use crate::state::mode::ByHand;
-use crate::state::open_run::Servers;
+use crate::state::page::{Dialog, Page};
+use crate::state::place::activity::{Layout, Sandbox};
 use crate::state::playback::{BranchEdit, Edit, Playback};
+use crate::state::run::open_run::Servers;
 use crate::state::scenarios;
-use crate::state::story_keys::{EMBEDS, StoryKeys};
+use crate::state::story::mode::ByHand;
+use crate::state::story::story_keys::{EMBEDS, StoryKeys};
 use crate::text::common;
 use crate::text::language::{in_language, t};
 

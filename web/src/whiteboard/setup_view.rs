@@ -22,8 +22,8 @@ use crate::dom::flow::{Anew, Repeat, When};
 use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
-use crate::state::exam::WantsPaste;
+use crate::state::learning::exam::WantsPaste;
+use crate::state::page::{Page, use_page};
 use crate::text::language::{t, verbatim};
 
 const ROLES: [(SetupRole, &str); 3] =

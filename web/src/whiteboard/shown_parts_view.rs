@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::session;
 use super::shown_parts::{BOXES, PartBox};
 use crate::dom::flow::When;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::text::language::t;
 
 /// The boxes.

@@ -14,7 +14,7 @@ use raft_sim_scenario::Scenario;
 use super::caption::Caption;
 use super::{draft, session};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::state::playback::Playback;
 
 /// A caption with its moment.

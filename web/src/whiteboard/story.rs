@@ -7,10 +7,11 @@ use raft_sim_scenario::text;
 use super::session::{self, StoryStore};
 use super::{draft, stops};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::{Dialog, Page, Selection};
 use crate::state::keymap::Command;
-use crate::state::mode::ByHand;
+use crate::state::page::{Dialog, Page};
 use crate::state::playback::Playback;
+use crate::state::selection::Selection;
+use crate::state::story::mode::ByHand;
 
 /// The directions for [`stops::neighbour`].
 const FORWARD: bool = true;

@@ -9,21 +9,20 @@ use raft_sim_scenario::{Action, Trigger};
 
 use super::caption::Caption;
 use super::caption_view::StopCaption;
-use super::draft;
 use super::notes_view::{StoryNotes, is_flagged};
 use super::revise_view::{HistoryButtons, ReviseRow, centre_current};
 use super::shown_parts_view::ShownParts;
 use super::stops::{self, ListedStop};
 use super::story::{self, steps_done};
-use super::text as texts;
 use super::view::SavedWorkButton;
+use super::{draft, text as texts};
 use crate::components::title_field::TitleField;
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::page::{Dialog, Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::share_form::Form;
+use crate::state::sharing::share_form::Form;
 use crate::text::language::{authored, t};
 
 /// The caption and the strip of the whiteboard. `present` starts a presentation of the story.

@@ -19,10 +19,10 @@ use crate::dom::copy_and_save::CopyField;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::exam::ChosenExam;
-use crate::state::link_base;
-use crate::state::tasks::Task;
+use crate::state::learning::exam::ChosenExam;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Dialog, Page, use_page};
+use crate::state::sharing::link_base;
 use crate::text::language::t;
 
 #[derive(Default)]

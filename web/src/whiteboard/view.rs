@@ -14,7 +14,8 @@ use crate::dom::events::on_window;
 use crate::dom::flow::When;
 use crate::dom::signal::react;
 use crate::dom::{browser, focus};
-use crate::state::app_state::{Dialog, Page, Selection, use_page};
+use crate::state::page::{Dialog, Page, use_page};
+use crate::state::selection::Selection;
 use crate::text::language::t;
 
 /// The number of entries that fit beside a wide card.

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::{slow_writes_view, solution};
 use crate::dom::loading::split_points;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 
 split_points! {
     /// The search for steps, and the experiments that find a bottleneck.

@@ -15,7 +15,8 @@ use super::{Reply, card_of, first_question};
 use crate::dom::browser;
 use crate::dom::scheduler::Job;
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::{Page, Selection};
+use crate::state::page::Page;
+use crate::state::selection::Selection;
 
 /// The question, its answer, and the state of the search for steps.
 #[derive(Clone, PartialEq, Debug)]

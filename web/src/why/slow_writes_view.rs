@@ -15,11 +15,11 @@ use super::text as texts;
 use crate::components::built_in_only::ToolRefusal;
 use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler::{self, Job};
-use crate::state::app_state::{Page, use_page};
-use crate::state::comparison::GivenRuns;
+use crate::state::page::tasks::Task;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::tasks::Task;
-use crate::state::tuning::load;
+use crate::state::run::comparison::GivenRuns;
+use crate::state::run::tuning::load;
 use crate::text::language::t;
 use crate::text::setting_text;
 

@@ -11,13 +11,12 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
-use super::Reply;
 use super::inquiry::{self, SEARCH, Solution, Why, asked, found_steps};
-use super::text as texts;
+use super::{Reply, text as texts};
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::Page;
-use crate::state::comparison::{SideRun, SideRuns};
+use crate::state::page::Page;
 use crate::state::playback::Playback;
+use crate::state::run::comparison::{SideRun, SideRuns};
 use crate::text::common;
 
 /// The real time between two looks at an unfinished wait.

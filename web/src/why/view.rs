@@ -20,7 +20,7 @@ use crate::dom::fields::Choice;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::{t, verbatim};

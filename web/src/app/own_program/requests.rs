@@ -10,9 +10,8 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::{Failure, has_live_program, replay, runs_in_page, state};
 use crate::dom::{browser, js, scheduler};
-use crate::program::script as editor;
-use crate::program::text as texts;
-use crate::state::app_state::{Notice, Page, Topic};
+use crate::program::{script as editor, text as texts};
+use crate::state::page::{Notice, Page, Topic};
 use crate::text::common::NOT_LOADED;
 
 /// The time before another attempt after an error.

@@ -4,11 +4,10 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use super::{runs_in_page, state};
-use crate::program::script as editor;
-use crate::program::{Playing, text as texts};
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, Topic};
-use crate::state::open_run::Servers;
+use crate::program::{Playing, script as editor, text as texts};
+use crate::state::page::{Page, Topic};
+use crate::state::place::activity::Layout;
+use crate::state::run::open_run::Servers;
 
 /// The servers that were named last.
 pub(super) struct Named {

@@ -16,11 +16,11 @@ use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::share::embed_snippets::{Run, Theme};
 use crate::share::preview_view::{EmbedPreview, ExampleNotesLink};
-use crate::state::answer_link;
-use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::STAGED_HEIGHT;
-use crate::state::link_base;
-use crate::state::share_form::Form;
+use crate::state::learning::answer_link;
+use crate::state::page::{Page, use_page};
+use crate::state::sharing::link_base;
+use crate::state::sharing::share_form::Form;
 use crate::text::language::t;
 
 /// The scenarios that courses show most often.

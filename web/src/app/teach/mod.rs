@@ -16,8 +16,8 @@ use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::OneFile;
 use crate::exam;
 use crate::exam::sample_view::ExamSample;
-use crate::state::app_state::{Dialog, use_page};
-use crate::state::exam::WantsPaste;
+use crate::state::learning::exam::WantsPaste;
+use crate::state::page::{Dialog, use_page};
 use crate::text::common;
 use crate::text::language::t;
 

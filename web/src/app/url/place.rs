@@ -19,8 +19,8 @@ use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::app::history::Arrival;
 use crate::library::{Section, left_place};
-use crate::state::activity::{Activity, Layout};
-use crate::state::app_state::Page;
+use crate::state::page::Page;
+use crate::state::place::activity::{Activity, Layout};
 use crate::{editor, program, saved};
 
 /// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.

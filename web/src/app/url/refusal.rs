@@ -6,7 +6,7 @@ use raft_sim_scenario::{ParseError, text};
 
 use super::stop::UnknownStop;
 use crate::embed::embedded_page;
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::text::common;
 
 /// The reason why a route does not open.

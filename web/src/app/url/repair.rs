@@ -2,13 +2,13 @@
 
 use raft_sim_scenario::document::{Document, DocumentKind};
 
-use crate::state::app_state::Page;
+use crate::state::page::Page;
 use crate::text::common;
 
 /// Repairs a text that the parser refuses, if its meaning is clear. Otherwise shows its first error.
 pub fn repair(page: Page, text: &str) -> Option<String> {
     let heading = match DocumentKind::of(text) {
-        DocumentKind::Lesson => crate::state::lesson_text::UNREADABLE,
+        DocumentKind::Lesson => crate::state::learning::lesson_text::UNREADABLE,
         DocumentKind::Level => crate::game::text::UNREADABLE,
         _ => "This scenario cannot be read.",
     };

@@ -8,8 +8,8 @@ use super::refusal::Refusal;
 use crate::app::chunks::TOOLS;
 use crate::app::history::Arrival;
 use crate::dom::loading::{Chunk, Lazy};
-use crate::state::app_state::Page;
-use crate::state::open_run::{Extras, OpenRun};
+use crate::state::page::Page;
+use crate::state::run::open_run::{Extras, OpenRun};
 use crate::state::scenarios::{self, Shipped};
 
 /// A route on its way to the screen.

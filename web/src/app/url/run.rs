@@ -23,15 +23,18 @@ use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::dom::browser;
 use crate::program;
-use crate::state::activity::{
+use crate::state::page::{Model, Page, Topic};
+use crate::state::place::activity::{
     Activity, END, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_name,
 };
-use crate::state::app_state::{Model, Page, Selection, Topic};
-use crate::state::navigation::Origin;
-use crate::state::open_run::{OpenRun, Servers};
+use crate::state::place::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
-use crate::state::variant::OpenVariant;
-use crate::state::{first_run, scenarios, side_panel};
+use crate::state::run::first_run;
+use crate::state::run::open_run::{OpenRun, Servers};
+use crate::state::run::variant::OpenVariant;
+use crate::state::scenarios;
+use crate::state::selection::Selection;
+use crate::state::workspace::side_panel;
 use crate::text::language::{authored, in_language};
 
 /// The initial length of the branch that shows the fix for a scenario. A comparison starts with this part.

@@ -10,8 +10,8 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::state::activity::{has_moment, stop_position};
-use crate::state::app_state::{Notice, Page};
+use crate::state::page::{Notice, Page};
+use crate::state::place::activity::{has_moment, stop_position};
 
 /// A linked stop that its story does not have.
 pub(super) struct UnknownStop {

@@ -10,9 +10,9 @@ use crate::dom::signal::WithSome as _;
 use crate::event_list::caption_view::CaptionLine;
 use crate::exercise::view::{ExerciseCard, has_card};
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationLine};
-use crate::state::app_state::{Page, use_page};
+use crate::state::learning::quiz::Halt;
+use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::quiz::Halt;
 use crate::text::language::t;
 
 /// The main content of the place, in the order of precedence.

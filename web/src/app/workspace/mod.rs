@@ -1,4 +1,4 @@
-//! The sandbox as one workspace with fixed places. `state/workspace.rs` decides what is open.
+//! The sandbox as one workspace with fixed places. `state/workspace/mod.rs` decides what is open.
 
 mod caption_place;
 mod time_place;
@@ -15,8 +15,8 @@ use super::side_column::SideColumn;
 use crate::cluster_view::menu::MENU;
 use crate::dom::browser;
 use crate::dom::signal::react;
-use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
+use crate::state::page::{Page, use_page};
+use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
 use crate::state::workspace::{PanelPlace, WindowShape, Workspace};
 use caption_place::CaptionPlace;

@@ -7,7 +7,7 @@ use crate::app::chunks::{CHARTS, DIAGRAMS};
 use crate::components::place_link::ReadButton;
 use crate::dom::flow::When;
 use crate::spacetime::view::SpaceTimeDiagram;
-use crate::state::app_state::use_page;
+use crate::state::page::use_page;
 use crate::state::workspace::DiagramKind;
 use crate::text::language::t;
 use crate::timeline::branches_view::BranchesButton;

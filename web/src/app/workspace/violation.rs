@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use crate::dom::browser;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::Page;
-use crate::state::quiz::Halt;
+use crate::state::learning::quiz::Halt;
+use crate::state::page::Page;
 use crate::state::workspace::Card;
 
 /// Opens and closes the card of a violation. The result is true from the violation until the run plays again.

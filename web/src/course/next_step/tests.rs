@@ -4,7 +4,8 @@ use raft_core::{RoleName, Time};
 use raft_sim_engine::world::kv_store::{Operation, caption};
 
 use super::*;
-use crate::state::{first_run, scenarios};
+use crate::state::run::first_run;
+use crate::state::scenarios;
 
 fn write(value: u64) -> Action {
     let operation = Operation::Set { key: "x".into(), value: value.to_string().as_str().into() };

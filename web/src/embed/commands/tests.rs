@@ -1,7 +1,7 @@
 //! Tests of allowed and refused commands.
 
 use super::*;
-use crate::state::activity::END;
+use crate::state::place::activity::END;
 
 fn message(fields: &[(&str, Field)]) -> impl Fn(&str) -> Field {
     let fields: Vec<(String, Field)> = fields.iter().map(|(name, field)| ((*name).to_owned(), field.clone())).collect();

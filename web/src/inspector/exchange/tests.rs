@@ -5,7 +5,7 @@ use raft_sim_scenario::{Action, Select, parse};
 
 use super::*;
 use crate::state::playback::Edit;
-use crate::state::reveal::Reveal;
+use crate::state::selection::reveal::Reveal;
 
 const ELECTION: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\n";
 

@@ -6,11 +6,11 @@ use raft_sim_picture::description::in_words;
 
 use super::*;
 use crate::inspector::plain_message;
-use crate::state::course::Course;
-use crate::state::facts::Facts;
-use crate::state::lesson_files;
-use crate::state::open_lesson::OpenLesson;
-use crate::state::reveal::Reveal;
+use crate::state::learning::course::Course;
+use crate::state::learning::lesson_files;
+use crate::state::learning::open_lesson::OpenLesson;
+use crate::state::selection::facts::Facts;
+use crate::state::selection::reveal::Reveal;
 use crate::text::glossary::WORDS;
 
 fn open(name: &str) -> OpenLesson {

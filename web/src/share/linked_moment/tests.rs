@@ -12,7 +12,7 @@ use raft_sim_scenario::parse;
 use super::*;
 use crate::share::embed_form::EmbedForm;
 use crate::share::embed_snippets::Run;
-use crate::state::activity::{Layout, stop_position};
+use crate::state::place::activity::{Layout, stop_position};
 
 /// With a fixed latency, many events have the same time.
 const HEADERS: &[&str] = &["", "set latency 10ms\n", "set latency 10ms\nset load 50/s\n"];

@@ -8,7 +8,7 @@ use raft_sim_scenario::Answers;
 
 use super::program::Retry;
 use super::{Drive, Playback};
-use crate::state::quiz::Halt;
+use crate::state::learning::quiz::Halt;
 
 /// The maximum number of events that are simulated in advance to answer a question.
 const MAX_EVENTS_AHEAD: usize = 100_000;

@@ -183,7 +183,7 @@ mod tests {
     use raft_sim_scenario::parse;
 
     use super::*;
-    use crate::state::quiz::Halt;
+    use crate::state::learning::quiz::Halt;
 
     const WRITE: &str = "raft 1\nservers 3\nat 0ms timeout S1\nat 2s write x=1\nat 3s stop Look.\nat 4s crash S2\n";
 

@@ -5,7 +5,7 @@ use super::lesson::NextStop;
 use super::level::ShownLevel;
 use super::story::ViewerState;
 use super::{Pace, Playback};
-use crate::state::activity::Layout;
+use crate::state::place::activity::Layout;
 
 /// The way in which a run moves, which follows from the activity around it.
 #[derive(Clone, Debug)]

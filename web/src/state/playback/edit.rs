@@ -35,7 +35,7 @@ pub use self::servers::for_program;
 use self::undo::{Checkpoint, UndoStep};
 pub use self::undo::{Travel, UndoHistory};
 use super::{Pace, Playback};
-use crate::state::open_run::{OpenRun, Role};
+use crate::state::run::open_run::{OpenRun, Role};
 
 /// A change of the open run.
 #[derive(Debug)]

@@ -10,7 +10,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::Trigger;
 
 use super::{MAX_EVENTS_PER_SEEK, Playback};
-use crate::state::quiz::{Asked, Halt, ProgramHalt};
+use crate::state::learning::quiz::{Asked, Halt, ProgramHalt};
 
 /// The halt on the screen, and those that are known to follow it.
 #[derive(Default)]

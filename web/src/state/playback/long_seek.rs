@@ -1,6 +1,6 @@
 //! The work that can take several frames: a seek to a far moment, and the history of the rest of the run.
 //!
-//! Each call does a part, so the page stays responsive, and `state/time.rs` calls again in the next frame. A short seek
+//! Each call does a part, so the page stays responsive, and `state/run/time.rs` calls again in the next frame. A short seek
 //! is over after its first part.
 
 use raft_core::Time;
@@ -10,7 +10,7 @@ use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 
 use super::moves::Move;
 use super::{GuardedTimeline, MAX_EVENTS_PER_SEEK, Playback};
-use crate::state::quiz::Halt;
+use crate::state::learning::quiz::Halt;
 
 /// The number of events after which the history reads their records. The timeline stores only its latest records, and
 /// an event under load has a dozen.

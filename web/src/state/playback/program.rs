@@ -17,8 +17,8 @@ use raft_sim_engine::world::run::Run;
 
 use super::Playback;
 use super::moves::Move;
-use crate::state::open_run::Servers;
-use crate::state::quiz::{Halt, ProgramHalt};
+use crate::state::learning::quiz::{Halt, ProgramHalt};
+use crate::state::run::open_run::Servers;
 
 /// The time that the program plays ahead of the user.
 pub const LOOKAHEAD: Time = Time::seconds(5);

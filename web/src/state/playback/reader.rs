@@ -22,8 +22,8 @@ use std::sync::Arc;
 pub use self::cover::CoverPhase;
 use self::cover::CoverState;
 use super::outline::Outline;
-use crate::state::activity::END;
-use crate::state::quiz::Asked;
+use crate::state::learning::quiz::Asked;
+use crate::state::place::activity::END;
 
 /// The number of moves that are simulated before the first picture. Most stories have fewer.
 const FIRST_SLICE: usize = 1_500;

@@ -6,7 +6,7 @@
 use raft_sim_scenario::{Action, Change, Network, Set};
 
 use super::Playback;
-use crate::state::open_run::Servers;
+use crate::state::run::open_run::Servers;
 
 /// The behaviour of play after the last step of the scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,5 +1,5 @@
 //! The search for an event or a condition. A long one would freeze the page, so each call does a part, and
-//! `state/time.rs` calls again in the next frame.
+//! `state/run/time.rs` calls again in the next frame.
 
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::Cursor;
@@ -7,7 +7,7 @@ use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 
 use super::moves::Move;
 use super::{MAX_EVENTS_PER_FRAME, Playback};
-use crate::state::quiz::Halt;
+use crate::state::learning::quiz::Halt;
 
 /// The last step of a search that finds nothing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

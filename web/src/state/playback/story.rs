@@ -18,7 +18,7 @@ use raft_sim_scenario::{Action, Answers};
 use super::reader::{CoverPhase, Reader};
 use super::reading::{MIN_READING_MICROS, NOTE_MICROS_PER_LETTER};
 use super::{Drive, EVENTS_PER_CLOCK_CHECK, Edit, Playback};
-use crate::state::quiz::Halt;
+use crate::state::learning::quiz::Halt;
 
 /// The longest frame that counts, in microseconds. A slow device then still reaches each stop in time.
 const MAX_FRAME_MICROS: u64 = 250_000;

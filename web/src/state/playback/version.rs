@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_sim_scenario::Scenario;
 
-use crate::state::supplied_texts::without_needless_list;
+use crate::state::run::supplied_texts::without_needless_list;
 
 /// All playbacks share the counter, so that a newly opened run never repeats a number.
 static NEXT_NUMBER: AtomicU64 = AtomicU64::new(1);

@@ -7,7 +7,8 @@ use raft_sim_scenario::{Action, parse};
 
 use super::*;
 use crate::state::playback::Playback;
-use crate::state::{first_run, scenarios};
+use crate::state::run::first_run;
+use crate::state::scenarios;
 
 #[test]
 fn a_message_with_news_flies_for_about_a_second_and_a_wait_is_short() {

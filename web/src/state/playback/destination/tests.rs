@@ -11,8 +11,8 @@ use raft_sim_picture::{Arrangement, Picture, Seating, draw};
 use raft_sim_scenario::{MessageKind, parse};
 
 use super::*;
-use crate::state::course::Course;
-use crate::state::lesson_files;
+use crate::state::learning::course::Course;
+use crate::state::learning::lesson_files;
 use crate::state::playback::story::{StoryCommand, is_story};
 
 const DESKTOP: (f64, f64) = (880.0, 544.0);

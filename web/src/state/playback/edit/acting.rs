@@ -8,8 +8,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, MAX_STEPS, Network, Scope, Set, text};
 
 use super::Playback;
-use crate::state::open_run::Role;
 use crate::state::playback::MAX_EVENTS_PER_SEEK;
+use crate::state::run::open_run::Role;
 
 impl Playback {
     /// Returns true if messages or timers wait for steps, and the run allows a change of that.

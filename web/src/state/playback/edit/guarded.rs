@@ -13,8 +13,8 @@ use raft_sim_scenario::Scenario;
 
 use super::Playback;
 use super::repairs::as_played_by;
-use crate::state::open_run::{Extras, OpenRun, Role, Servers};
-use crate::state::supplied_texts::with_list;
+use crate::state::run::open_run::{Extras, OpenRun, Role, Servers};
+use crate::state::run::supplied_texts::with_list;
 
 /// The timeline of an [`OpenRun`], which has its scenario, its name and its branches, together with the rest of it.
 pub struct GuardedTimeline {

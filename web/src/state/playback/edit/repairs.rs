@@ -15,7 +15,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::answers::Answers;
 
 use super::{Cause, Playback, for_program};
-use crate::state::open_run::{Role, Servers};
+use crate::state::run::open_run::{Role, Servers};
 
 /// Returns a scenario as some servers play it. `answers` are those that the user's program has given so far. They
 /// depend only on its inputs, so they serve any scenario.

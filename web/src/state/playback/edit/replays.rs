@@ -13,10 +13,10 @@ use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::rule::EditedRule;
 
 use super::Playback;
-use crate::state::open_run::Role;
+use crate::state::learning::quiz::Halt;
 use crate::state::playback::long_seek::{OnReturn, Seek};
-use crate::state::quiz::Halt;
-use crate::state::supplied_texts::with_list;
+use crate::state::run::open_run::Role;
+use crate::state::run::supplied_texts::with_list;
 
 impl Playback {
     /// A run that plays goes on.

@@ -10,9 +10,9 @@ use raft_sim_suite::refused;
 
 use super::Playback;
 use super::repairs::as_played_by;
-use crate::state::first_run;
-use crate::state::open_run::Servers;
-use crate::state::supplied_texts::with_list;
+use crate::state::run::first_run;
+use crate::state::run::open_run::Servers;
+use crate::state::run::supplied_texts::with_list;
 
 /// Returns a scenario for a program that has not answered yet, or the reason why no program can play it.
 ///

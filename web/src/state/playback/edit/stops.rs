@@ -15,7 +15,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_text, whole_clean_text};
 
 use super::Playback;
-use crate::state::quiz::{Asked, Halt};
+use crate::state::learning::quiz::{Asked, Halt};
 
 impl Playback {
     pub(super) fn write_answer(&mut self, answer: &str, is_final: bool) {

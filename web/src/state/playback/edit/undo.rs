@@ -11,10 +11,10 @@ use raft_sim_scenario::Scenario;
 
 use super::repairs::as_played_by;
 use super::{Cause, Playback};
-use crate::state::first_run;
-use crate::state::open_run::{Extras, OpenRun, Servers};
+use crate::state::learning::quiz::Halt;
 use crate::state::playback::long_seek::{OnReturn, Seek};
-use crate::state::quiz::Halt;
+use crate::state::run::first_run;
+use crate::state::run::open_run::{Extras, OpenRun, Servers};
 
 /// The number of changes that can be undone.
 const MAX_CHECKPOINTS: usize = 100;

@@ -7,9 +7,9 @@ use raft_sim_suite::run::{Until, play_on};
 use raft_sim_suite::{Answer, Effect, Input, InputContext, Programs, Reply, Report};
 
 use super::*;
-use crate::state::open_run::OpenRun;
 use crate::state::playback::tests::stand_in::{answered, settle};
 use crate::state::playback::{BranchEdit, Edit, InVain, SearchEnd, Travel};
+use crate::state::run::open_run::OpenRun;
 
 const OWN_STORY: &str = "raft 1\ntitle Mine\nservers 3\nwhen leader\nnote We have a leader.\n";
 

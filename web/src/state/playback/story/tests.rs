@@ -8,12 +8,12 @@ use raft_sim_scenario::{Action, MessageKind, Scenario, parse};
 use std::sync::Arc;
 
 use super::*;
-use crate::state::activity::END;
-use crate::state::paused_message;
+use crate::state::place::activity::END;
 use crate::state::playback::Edit;
 use crate::state::playback::changes::state_digest;
 use crate::state::playback::reader::Bookmark;
-use crate::state::reveal::Checks;
+use crate::state::selection::paused_message;
+use crate::state::selection::reveal::Checks;
 
 const FRAME: u64 = 50_000;
 

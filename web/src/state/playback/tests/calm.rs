@@ -10,7 +10,8 @@ use raft_sim_picture::{Arrangement, Picture, View, picture};
 use raft_sim_scenario::{Action, MessageKind, Reconfiguration, Scenario, Who, parse};
 
 use crate::state::playback::Playback;
-use crate::state::{first_run, scenarios};
+use crate::state::run::first_run;
+use crate::state::scenarios;
 
 const DESKTOP: (f64, f64) = (1_248.0, 540.0);
 const BESIDE_TOOLS: (f64, f64) = (860.0, 500.0);

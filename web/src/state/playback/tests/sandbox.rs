@@ -11,8 +11,8 @@ use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture, tex
 use raft_sim_scenario::{Action, Heal, Reconfiguration, Who};
 
 use crate::course::next_step::wall;
-use crate::state::membership::next_server;
 use crate::state::playback::Playback;
+use crate::state::run::membership::next_server;
 use crate::state::scenarios;
 
 const DESKTOP: (f64, f64) = (1_248.0, 540.0);

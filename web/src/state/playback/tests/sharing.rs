@@ -14,9 +14,9 @@ use raft_sim_scenario::document::Document;
 
 use super::user::{Shown, User, settle};
 use crate::saved::{SavedBranch, SavedRun, SavedRunList};
-use crate::state::activity::Layout;
-use crate::state::diagram_link::{named_in_link, opened_by_link};
+use crate::state::place::activity::Layout;
 use crate::state::playback::{Edit, Playback};
+use crate::state::story::diagram_link::{named_in_link, opened_by_link};
 use crate::state::workspace::DiagramKind;
 
 /// Settings under which many events have the same time, or none.

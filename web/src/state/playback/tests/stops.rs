@@ -15,7 +15,7 @@ use raft_sim_scenario::{Action, Scenario, format, parse};
 
 use super::user::settle;
 use crate::share::inline_embed::{InlineChoice, InlineEmbed};
-use crate::state::activity::Layout;
+use crate::state::place::activity::Layout;
 use crate::state::playback::{Edit, Playback, TypedCaptions};
 
 const MOVES: &[&str] = &["timeout S1", "timeout S2", "heal", "isolate S3"];

@@ -7,7 +7,7 @@ use raft_sim_engine::world::network::Loss;
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::{Action, Scenario, parse};
 
-use crate::state::activity::Layout;
+use crate::state::place::activity::Layout;
 use crate::state::playback::moves::Move;
 use crate::state::playback::{Edit, MAX_EVENTS_PER_SEEK, Pace, Playback, Seek, Travel};
 

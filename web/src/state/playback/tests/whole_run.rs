@@ -16,9 +16,10 @@ use raft_sim_scenario::{Action, Scenario, format, format_action, parse};
 use super::stand_in::settle;
 use crate::editor::Draft;
 use crate::saved::{SavedRun, SavedRunList};
-use crate::state::open_run::{OpenRun, Role, Servers};
 use crate::state::playback::{BranchEdit, Edit, Playback, Travel};
-use crate::state::{first_run, scenarios};
+use crate::state::run::first_run;
+use crate::state::run::open_run::{OpenRun, Role, Servers};
+use crate::state::scenarios;
 
 const OPERATIONS_PER_WALK: usize = 10;
 

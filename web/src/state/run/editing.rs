@@ -1,0 +1,143 @@
+//! [`Page::apply`], by which every feature changes the open run. [`Playback::apply`] repairs the run itself, and this
+//! file adapts the page around it: the layout, the selection and the notices.
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, text};
+
+use super::{first_run, undo};
+use crate::dom::signal::SetIfNew as _;
+use crate::state::page::{Model, Page, Topic};
+use crate::state::place::activity::{Layout, RunKind};
+use crate::state::playback::{Applied, Cause, Edit};
+use crate::text::common;
+
+/// Fires when the branches or their names may have changed. `Page::branches` would rebuild the field with a name.
+#[derive(Default)]
+struct BranchChanges(Trigger);
+
+/// The run that the user has last turned into another exercise.
+#[derive(Default)]
+struct OriginalExercise(RefCell<Option<Arc<Scenario>>>);
+
+impl Page {
+    /// Makes an edit. If it is impossible, a notice says why, and the result is false.
+    pub fn apply(&self, edit: Edit) -> bool {
+        if needs_sandbox(&edit) && self.embed_options.readonly {
+            return false;
+        }
+        self.try_apply(edit).map_err(|why| self.refuse(why)).is_ok()
+    }
+
+    /// Like [`Page::apply`], for a caller that shows the reason of a refusal itself.
+    pub fn try_apply(&self, edit: Edit) -> Result<(), Text> {
+        if needs_sandbox(&edit) {
+            self.experiment();
+        }
+
+        let cause = self.read(|playback| edit.cause(playback));
+        let is_supply = matches!(edit, Edit::SupplyFromLibrary);
+        let is_travel = matches!(edit, Edit::Travel(_));
+        let before = self.scenario();
+        let result = self.update(|model| model.playback.apply(edit));
+        if is_supply {
+            self.update(|model| model.keep_origin(&before));
+        }
+
+        // The selected server or message can be missing in the other version.
+        if is_travel || (cause == Cause::Change && !has_same_participants(&before, &self.scenario())) {
+            self.reset_selections();
+        }
+        if let Ok(applied) = result
+            && cause != Cause::Page
+        {
+            self.follow_users_edit(&before, cause, applied);
+        }
+        self.pace.set_if_new(self.read(|playback| playback.pace));
+        self.refresh();
+        self.notify_branches();
+        result.map(|_| ())
+    }
+
+    fn follow_users_edit(&self, before: &Arc<Scenario>, cause: Cause, applied: Applied) {
+        self.update(|model| {
+            model.note_change();
+            model.returns += u64::from(cause == Cause::Return);
+            if cause != Cause::Action {
+                model.painter.forget();
+            }
+        });
+
+        self.withdraw_notice(Topic::Refusal);
+        self.follow_exercise(before, applied.is_other_exercise);
+        undo::follow(*self, applied);
+
+        // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.
+        let is_on_home_page = self.layout.get_untracked() == Layout::Start;
+        if is_on_home_page && first_run::kind_of(&self.scenario()) != RunKind::Home {
+            self.show_tools();
+        }
+    }
+
+    /// Says that the run is another exercise, until the original one returns.
+    fn follow_exercise(&self, before: &Arc<Scenario>, is_other_exercise: bool) {
+        let OriginalExercise(original) = self.state();
+        if is_other_exercise {
+            original.replace(Some(before.clone()));
+            let consequence = text!("Its solutions do not count for the original one. Undo takes your change back.");
+            self.inform_about(Topic::OtherExercise, text!("This is now another exercise."), consequence);
+        } else if original.borrow().as_ref().is_some_and(|original| original.eq_without_labels(&self.scenario())) {
+            self.withdraw_notice(Topic::OtherExercise);
+        }
+    }
+
+    /// Tells the user why an action is not possible.
+    pub fn refuse(&self, why: Text) {
+        self.refuse_with(common::error(why));
+    }
+
+    /// Shows the sentence about a refusal. The heading names the time, because the notice stays while the run goes on.
+    pub(super) fn refuse_with(&self, sentence: Text) {
+        let heading = text!("This action was not possible at {time}.", time = common::moment(self.now()));
+        self.inform_about(Topic::Refusal, heading, sentence);
+    }
+
+    /// Subscribes to the branches and their names.
+    pub fn track_branches(&self) {
+        self.branches.track();
+        self.state::<BranchChanges>().0.track();
+    }
+
+    pub(super) fn notify_branches(&self) {
+        self.state::<BranchChanges>().0.notify();
+    }
+}
+
+impl Model {
+    /// Lets the run still count as the one that its link has opened, although it has got its line `supplied`.
+    fn keep_origin(&mut self, before: &Arc<Scenario>) {
+        let origin = self.origin.as_mut().map(|origin| &mut origin.scenario);
+        for scenario in [origin, self.unedited.as_mut()].into_iter().flatten() {
+            if Arc::ptr_eq(scenario, before) {
+                scenario.clone_from(self.playback.scenario());
+            }
+        }
+    }
+}
+
+/// Returns true for an edit after which a story, a lesson or a level can no longer drive the run.
+fn needs_sandbox(edit: &Edit) -> bool {
+    matches!(edit, Edit::Act(_) | Edit::Replace(_) | Edit::Type(_) | Edit::Rules { .. })
+}
+
+/// Returns true if two scenarios have the same servers and clients.
+fn has_same_participants(a: &Scenario, b: &Scenario) -> bool {
+    a.servers == b.servers
+        && a.learners == b.learners
+        && a.spares == b.spares
+        && a.newcomers() == b.newcomers()
+        && a.clients == b.clients
+}

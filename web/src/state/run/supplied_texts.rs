@@ -1,0 +1,48 @@
+//! The line `supplied` of a story of the library. [`raft_sim_scenario::supplied`] defines the terms.
+//!
+//! The library's files and links lack this line, so a story gets it when it opens. From then on it is a part of the
+//! scenario like any other, and only a link omits it again.
+
+use std::sync::Arc;
+
+use raft_library::recognition::name_by_title;
+use raft_sim_scenario::{Action, Scenario, parse};
+
+/// Returns a run that lists those of its texts that the library's story with its title has in the same place. A run
+/// that has a list keeps it.
+pub fn with_list(run: Scenario) -> Scenario {
+    if !run.labels.supplied.is_empty() {
+        return run;
+    }
+    let Some(story) = story_with_title_of(&run) else { return run };
+
+    let present = run.fingerprints(0);
+    let mut supplied = story.fingerprints(0);
+    supplied.retain(|fingerprint| present.contains(fingerprint));
+    run.with_supplied(&supplied)
+}
+
+/// Returns a run for a link: without its list, if [`with_list`] brings that back.
+pub fn without_needless_list(run: &Arc<Scenario>) -> Arc<Scenario> {
+    if run.labels.supplied.is_empty() || run.actions().any(Action::is_hidden) {
+        return run.clone();
+    }
+
+    let mut unlisted = Scenario::clone(run);
+    unlisted.labels.supplied.clear();
+    if with_list(unlisted.clone()) == **run { Arc::new(unlisted) } else { run.clone() }
+}
+
+/// Returns the story of the library that has the title of a run. The page has its text if the story was opened by its
+/// name, or once the tools have loaded, without which nobody changes a rule or a setting.
+fn story_with_title_of(run: &Scenario) -> Option<Scenario> {
+    let name = name_by_title(run)?;
+    #[cfg(target_arch = "wasm32")]
+    let text = &super::library_texts::loaded_text(name)?;
+    #[cfg(not(target_arch = "wasm32"))]
+    let text = crate::state::scenarios::find(name)?.text;
+    Some(parse(text).ok()?.scenario)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,131 @@
+//! The side panel: its tabs, and the selection of a panel.
+
+use leptos::prelude::*;
+
+use super::{Card, FIRST_TAB, Workspace};
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::{browser, scheduler};
+use crate::state::keymap::Command;
+use crate::state::page::Page;
+
+pub use super::{EVENT_LIST, INSPECT, PROGRAM, PanelId, RULES, SETTINGS};
+
+/// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
+///
+/// ```ignore
+/// pub const PANEL: Panel = Panel {
+///     id: PanelId("about"),
+///     title: "About",
+///     view: || view! { <About /> }.into_any(),
+///     open: |_| (),
+///     needs: None,
+/// };
+///
+/// #[component]
+/// fn About() -> impl IntoView {
+///     view! { <p>{t("This cluster runs in your browser.")}</p> }
+/// }
+/// ```
+pub struct Panel {
+    /// Its name.
+    pub id: PanelId,
+    /// The text of its tab.
+    pub title: &'static str,
+    /// Builds its content each time it is opened.
+    pub view: fn() -> AnyView,
+    /// Runs when its tab is pressed, before the panel appears.
+    pub open: fn(Page),
+    /// The command that must be allowed in an embed with this panel.
+    pub needs: Option<Command>,
+}
+
+impl PanelId {
+    /// Returns true if the panel is one of the tools, which load later. Inspect and Events are not.
+    pub fn is_tool(self) -> bool {
+        self != EVENT_LIST && self != INSPECT
+    }
+
+    /// Returns the id of its tab.
+    pub fn tab(self) -> String {
+        ["tab-", self.0].concat()
+    }
+}
+
+/// Returns the tab on which the side panel starts. The author of an embed has asked for its events.
+pub fn first_tab(is_embed: bool) -> PanelId {
+    if is_embed { EVENT_LIST } else { FIRST_TAB }
+}
+
+/// Scrolls the side panel to its top. The panels share one scrolling element, which the event list leaves at its end.
+pub fn scroll_to_top() {
+    scheduler::soon(|| {
+        if let Some(pane) = browser::by_id("pane") {
+            pane.set_scroll_top(0);
+        }
+    });
+}
+
+impl Page {
+    /// Returns the chosen tab, and subscribes to the workspace.
+    pub fn tab(&self) -> PanelId {
+        self.workspace.get().tab
+    }
+
+    /// Returns true if the side panel is open with this panel.
+    pub fn shows_panel(&self, id: PanelId) -> bool {
+        self.workspace.get_untracked().shows_tab(id)
+    }
+
+    /// Goes to the sandbox, and opens its side panel with this panel.
+    pub fn show_panel(&self, id: PanelId) {
+        self.show_tools();
+        self.open_tab(id);
+    }
+
+    /// Brings a tab into view, and closes the card that covers it.
+    pub fn open_tab(&self, id: PanelId) {
+        // A card under the picture of an embed covers no tab.
+        if self.is_embed && !untrack(|| self.has_card_in_panel()) {
+            return self.arrange(|workspace| workspace.tab = id);
+        }
+
+        self.forget_card();
+        if !self.workspace.get_untracked().is_panel_open() {
+            self.is_menu_open.set(false);
+        }
+        self.arrange(|workspace| workspace.open_tab(id));
+    }
+
+    /// Opens the side panel with its chosen tab.
+    pub fn open_side_panel(&self) {
+        self.open_tab(self.workspace.get_untracked().tab);
+    }
+
+    /// Folds the side panel. A followed message and a highlight end, because their texts are in it.
+    pub fn fold_side_panel(&self) {
+        self.forget_card();
+        self.highlight.set_if_new(None);
+        self.arrange(Workspace::fold_panel);
+        self.refresh();
+    }
+
+    /// Opens the card with the facts of the first violation.
+    pub fn show_violation(&self) {
+        self.forget_card();
+        self.arrange(|workspace| workspace.card = Some(Card::Violation));
+        browser::focus_soon("violation-card");
+    }
+
+    /// Closes that card, and moves the focus to the header's button that opens it again.
+    pub fn close_violation(&self) {
+        self.arrange(|workspace| workspace.close_card(Card::Violation));
+        browser::focus("open-violation");
+    }
+
+    /// Returns to the first tab, and focuses it.
+    pub fn show_first_tab(&self) {
+        let tab = first_tab(self.is_embed);
+        self.arrange(|workspace| workspace.tab = tab);
+        browser::focus(&tab.tab());
+    }
+}
