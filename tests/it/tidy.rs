@@ -199,7 +199,7 @@ fn nothing_is_unwrapped_outside_tests() {
 /// The layer of a folder of the page. A folder without a fixed layer is a feature.
 fn layer(folder: &str) -> usize {
     match folder {
-        "dom" | "text" => 0,
+        "host" | "signal" | "dom" | "text" => 0,
         "drawing" => 1,
         "state" => 2,
         "components" => 3,

@@ -41,8 +41,8 @@
 //! - **Embeds** are the same page with fewer parts. `www/embed/v1.js` gives the iframe all attributes, so new
 //!   options of the page need no new version of this file.
 //! - **Storage.** All tabs share it, so a tab never stores its own copy of the reader's work: it applies its change to
-//!   the value that is stored at this moment (`dom/storage.rs`). A text is a list of versions, in which a tab replaces
-//!   only the one that it edits (`dom/versions.rs`). Events only update what a tab shows.
+//!   the value that is stored at this moment (`host/storage.rs`). A text is a list of versions, in which a tab replaces
+//!   only the one that it edits (`host/versions.rs`). Events only update what a tab shows.
 //! - **Long work** on the page, such as the runs of a histogram, is a `scheduler::Job`: it continues in slices after
 //!   each frame, and new work ends the old one.
 //! - **Long searches** run in a worker (`www/search`), or between two pictures if the browser allows no workers. Their
@@ -54,7 +54,7 @@
 //! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. They are a part of the open
 //!   run (`state/run/open_run.rs`), and `app/own_program.rs` fetches the program's answers.
 //! - **Chunks.** A release downloads the course, the game, the details, the diagrams and the tools on demand
-//!   (`dom/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
+//!   (`host/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
 //!   a row in a table of `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.
 //! - **Files that load late** report a failure in the place of their part, with `<NotLoaded>`: the name of the
 //!   file, and *Try again*. A browser remembers a failed module by its URL, so the next attempt adds a query.
@@ -76,6 +76,8 @@
 //! - The page also works in a sandboxed iframe and with the policy `default-src 'none'`, where storage, clipboard,
 //!   history, workers and requests to other sites are forbidden.
 
+pub mod host;
+pub mod signal;
 pub mod dom;
 pub mod text;
 pub mod drawing;

@@ -1,5 +1,5 @@
 // Starts a release, and loads its chunks and the scenarios of the library on demand. `xtask/split` bundles this script
-// with those of wasm-bindgen and `wasm_split`. `web/src/dom/loading.rs` is the other side.
+// with those of wasm-bindgen and `wasm_split`. `web/src/host/loading.rs` is the other side.
 
 import { abortDownloads, download, downloadModule, moduleResponse } from "./downloads.js";
 import { createWaiting, PATIENCE } from "./waiting.js";

@@ -2,13 +2,12 @@
 
 use leptos::prelude::*;
 
-use super::text as texts;
-use super::{Block, Span, read};
+use super::{Block, Span, read, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::NotLoaded;
+use crate::signal::SetIfNew as _;
 use crate::text::language::{t, verbatim};
 
 /// The file with the text.

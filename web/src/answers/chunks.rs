@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::own_cluster_view;
-use crate::dom::loading::split_points;
+use crate::host::loading::split_points;
 
 split_points! {
     /// The form for the user's own cluster.

@@ -19,8 +19,8 @@ use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
-use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;
+use crate::host::loading::split_points;
 use crate::state::keymap::Command;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Dialog, Model, Page};

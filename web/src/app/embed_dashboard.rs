@@ -8,11 +8,11 @@ use raft_sim_scenario::text::Text;
 use super::chunks::TOOLS;
 use crate::components::load_charts::LoadCharts;
 use crate::components::setting_control::SettingControl;
-use crate::dom::browser;
 use crate::dom::flow::When;
 use crate::dom::resize::watch_box;
-use crate::dom::signal::react;
 use crate::embed::{embedded_page, post_message};
+use crate::host;
+use crate::signal::react;
 use crate::state::embed_options::dashboard::parse_settings;
 use crate::state::page::{Notice, use_page};
 use crate::state::playback::Playback;
@@ -51,7 +51,7 @@ pub fn EmbedDashboard() -> impl IntoView {
 /// The controls that the option `settings` names, or its error.
 #[component]
 fn ChosenSettings() -> impl IntoView {
-    match parse_settings(&browser::query("settings").unwrap_or_default()) {
+    match parse_settings(&host::query("settings").unwrap_or_default()) {
         Ok(settings) => {
             let controls = settings.into_iter().map(|setting| view! { <SettingControl setting /> });
             view! { <div class="dashboard-settings">{controls.collect_view()}</div> }.into_any()

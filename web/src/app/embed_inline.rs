@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::text;
 
 use crate::dom::direction::directed;
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::page::use_page;
 use crate::state::place::activity::END;
 use crate::state::playback::{Playback, StoryCommand};

@@ -8,10 +8,11 @@ use raft_sim_explain::storyboard::StopText;
 
 use crate::dom::direction::directed;
 use crate::dom::events::on_window;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
 use crate::drawing::canvas::Access;
 use crate::drawing::screen::{Pass, Screen};
 use crate::drawing::translated;
+use crate::host::scheduler;
 use crate::state::embed_options::Part;
 use crate::state::page::{Page, use_page};
 use crate::state::place::activity::{Layout, has_moment};

@@ -15,8 +15,9 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::entry_state;
 use super::screen_route::{self, Occasion, dialog_of};
-use crate::dom::signal::react;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
+use crate::host::{self, scheduler};
+use crate::signal::react;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
@@ -175,8 +176,8 @@ pub fn end_opening(page: Page, arrival: Arrival) {
 
     // The browser is at a URL that the page did not write. If that URL never opened, it keeps its entry: the default
     // `visit` makes the next write add another one.
-    if entry.fragment != browser::fragment() {
-        *entry = Entry { fragment: browser::fragment(), ..Entry::default() };
+    if entry.fragment != host::fragment() {
+        *entry = Entry { fragment: host::fragment(), ..Entry::default() };
     }
 
     if arrival == Arrival::Url && !page.is_embed {
@@ -222,7 +223,7 @@ pub fn leave(page: Page) {
 pub fn return_from_dialog(page: Page) -> bool {
     let Some(behind) = history(page).behind_dialog.take() else { return false };
     let is_still_there = behind.visit == page.visit.get_untracked() && !history(page).is_opening.get_untracked();
-    if !is_still_there || behind.fragment != browser::fragment() {
+    if !is_still_there || behind.fragment != host::fragment() {
         return false;
     }
 
@@ -235,7 +236,7 @@ pub fn return_from_dialog(page: Page) -> bool {
 /// Returns the run that this tab has left at the current entry, which has these extras.
 pub fn left_run(page: Page, stored: &Extras) -> Option<OpenRun> {
     // A URL without a fragment can mean another run by now.
-    let fragment = Some(browser::fragment()).filter(|fragment| !fragment.is_empty())?;
+    let fragment = Some(host::fragment()).filter(|fragment| !fragment.is_empty())?;
     let extras = entry_state::digest(stored);
 
     let runs = history(page).left_runs.borrow();
@@ -245,17 +246,17 @@ pub fn left_run(page: Page, stored: &Extras) -> Option<OpenRun> {
 /// Returns true if the browser has gone to an entry with the same URL and other extras, which fires no `hashchange`.
 pub fn is_at_other_extras(page: Page) -> bool {
     let entry = history(page).entry.borrow();
-    entry.fragment == browser::fragment()
+    entry.fragment == host::fragment()
         && entry_state::stored_extras().is_some_and(|stored| entry_state::digest(&stored) != entry.extras)
 }
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
 fn writable_entry(page: Page) -> Option<Entry> {
-    if page.is_embed || history(page).is_opening.get_untracked() || browser::has_stopped() {
+    if page.is_embed || history(page).is_opening.get_untracked() || host::has_stopped() {
         return None;
     }
     let entry = history(page).entry.borrow().clone();
-    (entry.fragment == browser::fragment()).then_some(entry)
+    (entry.fragment == host::fragment()).then_some(entry)
 }
 
 /// Writes the route of the screen: at once for another screen, and debounced for changes of the same run.
@@ -315,21 +316,21 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     let (fragment, stored) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(base.len()));
 
     let extras = entry_state::extras_digest(page);
-    let is_other_run = fragment != browser::fragment() || extras != history(page).entry.borrow().extras;
+    let is_other_run = fragment != host::fragment() || extras != history(page).entry.borrow().extras;
 
     // An iframe shares the history of its host, and must not add entries to it.
-    let pushes = mode == WriteMode::Push && is_other_run && browser::is_top();
+    let pushes = mode == WriteMode::Push && is_other_run && host::is_top();
     let arguments = js_sys::Array::of3(&entry_state::of(page, stored), &"".into(), &[base, &fragment].concat().into());
     let method = js::function(&browser_history(), if pushes { "pushState" } else { "replaceState" });
     let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
 
     // A rate limit passes, but a sandboxed iframe may refuse forever, so only a top-level page retries.
-    if is_refused && browser::is_top() {
+    if is_refused && host::is_top() {
         return update_later(page, RETRY_MILLIS);
     }
 
     let visit = page.visit.get_untracked();
-    history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit, extras, has_not_opened: false });
+    history(page).entry.replace(Entry { fragment: host::fragment(), route, visit, extras, has_not_opened: false });
     set_url_outdated(false);
 }
 

@@ -6,6 +6,7 @@ use std::cell::Cell;
 use leptos::prelude::*;
 
 use crate::dom::browser;
+use crate::host::storage;
 use crate::state::keymap::is_character;
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
@@ -20,7 +21,7 @@ struct Shortcuts {
 impl Default for Shortcuts {
     fn default() -> Self {
         let shortcuts = Shortcuts { are_off: Cell::new(false) };
-        shortcuts.set_off(browser::stored(STORAGE_KEY).as_deref() == Some("off"));
+        shortcuts.set_off(storage::stored(STORAGE_KEY).as_deref() == Some("off"));
         shortcuts
     }
 }
@@ -54,7 +55,7 @@ pub fn ShortcutSwitch() -> impl IntoView {
     let toggle = move |event| {
         let is_on = event_target_checked(&event);
         page.state::<Shortcuts>().set_off(!is_on);
-        browser::store(STORAGE_KEY, if is_on { "on" } else { "off" });
+        storage::store(STORAGE_KEY, if is_on { "on" } else { "off" });
     };
 
     view! {

@@ -24,7 +24,8 @@ use raft_sim_suite::recording;
 use self::requests::{play, watch_files};
 use super::screen_route::{self, Occasion};
 use super::url;
-use crate::dom::{browser, scheduler};
+use crate::dom::browser;
+use crate::host::{self, scheduler};
 use crate::program::{script as editor, stored, text as texts};
 use crate::rules::text::first_difference;
 use crate::state::learning::quiz::Halt;
@@ -82,7 +83,7 @@ pub fn start(page: Page) {
     scheduler::wake();
 
     // A run in the URL has priority, also after a reload.
-    if browser::fragment().is_empty() {
+    if host::fragment().is_empty() {
         open_first(page);
     }
     watch_files(page, String::new());

@@ -3,9 +3,10 @@
 use leptos::prelude::*;
 
 use super::presentation;
+use crate::dom::browser;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::widgets::{CloseButton, NotLoaded};
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler, storage};
 use crate::state::page::{Page, use_page};
 use crate::text::language::{self, LANGUAGES};
 
@@ -43,7 +44,7 @@ fn LanguageChoice() -> impl IntoView {
         overrule_url("language", &tag);
         switch_language(page, tag);
         // Another language rebuilds all views, so this field loses the focus.
-        scheduler::later(REFOCUS_MILLIS, || browser::focus("language"));
+        scheduler::later(REFOCUS_MILLIS, || host::focus("language"));
     };
 
     view! {
@@ -57,7 +58,7 @@ fn LanguageChoice() -> impl IntoView {
 
 /// Lets a choice outlast a reload, although the URL's query names another one. `boot.js` reads it.
 fn overrule_url(preference: &str, value: &str) {
-    browser::store_in_tab(preference, value);
+    storage::store_in_tab(preference, value);
 }
 
 /// Changes the language of the page. The typed text and the run stay.
@@ -116,7 +117,7 @@ fn ThemeChoice() -> impl IntoView {
     let pick = move |event| {
         let name = event_target_value(&event);
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
-        browser::store("theme", &name);
+        storage::store("theme", &name);
         overrule_url("theme", &name);
         presentation::keep_theme(page);
         page.measure_window();

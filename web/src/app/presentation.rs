@@ -17,8 +17,9 @@ use raft_sim_scenario::Action;
 use wasm_bindgen_futures::JsFuture;
 
 use super::text as texts;
-use crate::dom::signal::react;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
+use crate::host::scheduler;
+use crate::signal::react;
 use crate::state::learning::quiz::Halt;
 use crate::state::page::{Page, use_page};
 use crate::state::place::activity::{Activity, Layout};

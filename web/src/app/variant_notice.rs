@@ -6,8 +6,8 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::{CloseButton, OuterLink};
-use crate::dom::{browser, scheduler};
 use crate::embed::embedded_page;
+use crate::host::{self, scheduler};
 use crate::state::page::use_page;
 use crate::state::place::activity::Layout;
 use crate::text::language::t;
@@ -53,7 +53,7 @@ fn OriginalLink(name: &'static str) -> impl IntoView {
     let label = t("Open the original story");
 
     if use_page().is_embed {
-        let href = browser::published() + &route.to_string();
+        let href = host::published() + &route.to_string();
         view! { <OuterLink href>{label}</OuterLink> }.into_any()
     } else {
         view! {

@@ -12,10 +12,10 @@ use crate::cluster_view::tools::DrawWallButton;
 use crate::components::mode_switch::ModeSwitch;
 use crate::components::place_link::{BackLink, ReadButton};
 use crate::components::popover::PopoverButton;
-use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::exercise::view::ExerciseCard;
+use crate::host;
 use crate::saved::store;
 use crate::saved::stories_view::RecentStories;
 use crate::state::keymap::Command;
@@ -120,7 +120,7 @@ pub fn StorySession() -> impl IntoView {
 pub fn SandboxStoryEditor() -> impl IntoView {
     // Focus the strip, not the caption field, which would swallow the sandbox's keys and open a phone's keyboard.
     if use_page().state::<StoryEditor>().wants_focus.take() {
-        browser::focus_soon("story-strip");
+        host::focus_soon("story-strip");
     }
     view! { <StoryCaption /> }
 }

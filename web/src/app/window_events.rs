@@ -4,9 +4,9 @@
 use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::key_settings;
-use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js};
 use crate::saved::offer_view;
+use crate::signal::SetIfNew as _;
 use crate::state::keymap::{self, Command};
 use crate::state::page::Page;
 

@@ -15,11 +15,12 @@ use super::server_actions::{CardActions, MenuActions};
 use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::loading::split_points;
 use crate::dom::resize::watch_size;
-use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
 use crate::dom::zoom::{layout_rect, zoom_of};
+use crate::host;
+use crate::host::loading::split_points;
+use crate::signal::{WithSome as _, react};
 use crate::state::page::{Page, use_page};
 use crate::state::selection::{Selection, server_fields};
 use crate::text::common;
@@ -42,7 +43,7 @@ pub(super) fn of_server(id: ServerId) -> AnyView {
     let is_late = MENU.get().is_none();
     MENU.view(move |menu| {
         if is_late {
-            browser::enter(".menu");
+            host::focus_first_in(".menu");
         }
         (menu.of_server)(id)
     })
@@ -141,7 +142,7 @@ fn free_corner(page: Page, target: Rect, (width, height): (f64, f64), frame: &El
 /// the window as it needs.
 fn room_in_window(frame: &Element, height: f64) -> Rect {
     let picture = layout_rect(frame);
-    let window_bottom = browser::height() / zoom_of(frame);
+    let window_bottom = host::height() / zoom_of(frame);
     let bar_top = browser::find(".bar").map_or(window_bottom, |bar| layout_rect(&bar).top);
     let needed = height + menu_place::MARGIN;
 

@@ -10,9 +10,9 @@ use raft_sim_scenario::settings::Reads;
 use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Who};
 
 use super::text;
-use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::drawing::{ServerState, VotingRole};
+use crate::host;
 use crate::state::keymap::{self, Command};
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
@@ -84,13 +84,13 @@ impl ShownSection {
     pub fn toggle(self, section: Section) {
         let is_open = self.0.get_untracked() == section;
         self.0.set(if is_open { Section::Main } else { section });
-        browser::enter(".items");
+        host::focus_first_in(".items");
     }
 
     /// Returns to the first actions.
     pub fn close(self) {
         self.0.set(Section::Main);
-        browser::focus(Self::BUTTON);
+        host::focus(Self::BUTTON);
     }
 
     /// Ends an action: a menu closes, and a card returns to its first actions.

@@ -17,10 +17,10 @@ use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
 
 use super::{names, server_middles, text as texts};
 use crate::components::board::BoardState;
-use crate::dom::signal::SetIfNew as _;
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::screen::{Pass, Screen};
 use crate::drawing::translated;
+use crate::signal::SetIfNew as _;
 use crate::state::embed_options::{Control, Part};
 use crate::state::page::{Model, Page};
 use crate::state::place::activity::Layout;

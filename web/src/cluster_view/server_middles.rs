@@ -8,7 +8,8 @@ use std::cell::Cell;
 use raft_sim_picture::Seating;
 use raft_sim_picture::geometry::path;
 
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
+use crate::host::scheduler;
 use crate::state::page::Page;
 
 /// The id of the path that clips the controls of the messages.

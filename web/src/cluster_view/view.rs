@@ -18,12 +18,13 @@ use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, Each};
 use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
-use crate::dom::signal::{WithSome as _, react};
 use crate::dom::zoom::window_rect;
 use crate::drawing::canvas::Access;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
+use crate::host;
+use crate::signal::{WithSome as _, react};
 use crate::state::embed_options::{Control, Part};
 use crate::state::page::tasks::Task;
 use crate::state::page::{PICTURE_SUMMARY, Page, use_page};
@@ -225,7 +226,7 @@ fn activate(page: Page, selection: Selection, event: &Event) {
     } else {
         page.activate(selection);
     }
-    browser::enter(".menu");
+    host::focus_first_in(".menu");
 }
 
 /// Handles a key on the control of a server.

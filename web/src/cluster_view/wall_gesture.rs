@@ -13,11 +13,11 @@ use raft_sim_scenario::{Action, Who};
 
 use super::text as texts;
 use crate::dom::browser;
-use crate::dom::signal::SetIfNew as _;
 use crate::drawing::geometry::{Point, draw, tenths};
 use crate::drawing::links::{Cutting, cutting, levelled, server_centres};
 use crate::drawing::painter::{Painter, Placement, overlay};
 use crate::drawing::partition;
+use crate::signal::SetIfNew as _;
 use crate::state::page::Page;
 
 #[derive(Default)]

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::Scenario;
 
 use super::comparison::{Comparison, Pairing};
-use crate::dom::scheduler;
+use crate::host::scheduler;
 use crate::state::page::Page;
 use crate::state::run::comparison::{SideRun, SideRuns};
 use crate::state::run::open_run::Servers;

@@ -7,8 +7,8 @@ use raft_core::Time;
 
 use super::comparison::{Comparison, Pairing};
 use super::modes::Setup;
-use crate::dom::scheduler::Job;
-use crate::dom::{browser, scheduler};
+use crate::host;
+use crate::host::scheduler::{self, Job};
 use crate::state::playback::Pace;
 
 /// The shortest time between two updates of the texts.
@@ -40,7 +40,7 @@ impl Player {
     /// because it is about the flow of their messages.
     pub fn new(comparison: Comparison, pace: Pace) -> Player {
         let (pace, is_playing) = match comparison.pairing {
-            Pairing::Modes(workload) => (Setup::of(workload).pace, !browser::reduced_motion()),
+            Pairing::Modes(workload) => (Setup::of(workload).pace, !host::reduced_motion()),
             _ => (pace, false),
         };
         let player = Player {
@@ -109,7 +109,7 @@ impl Player {
             let has_caught_up = scheduler::work(|| comparison.advance(), |has_caught_up| !has_caught_up);
             let is_done = has_caught_up && !is_playing;
 
-            let reduces_motion = browser::reduced_motion();
+            let reduces_motion = host::reduced_motion();
             let interval = if reduces_motion { REDUCED_MOTION_INTERVAL_MICROS } else { TEXT_INTERVAL_MICROS };
             let are_texts_due = is_done || now >= last_text_update + interval;
             if are_texts_due {

@@ -8,7 +8,7 @@ use super::player::Player;
 use super::protocols::SeedRuns;
 use super::text as texts;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler::{self, Job};
+use crate::host::scheduler::{self, Job};
 use crate::text::language::t;
 
 /// The number of events between two checks of the frame's time budget.

@@ -41,7 +41,7 @@ pub fn mark_deciding(page: Page, entry: impl Fn() -> Option<DecidingEntry> + 'st
         }
     };
 
-    crate::dom::signal::react(move || mark(entry()));
+    crate::signal::react(move || mark(entry()));
     on_cleanup(move || mark(None));
 }
 

@@ -7,10 +7,10 @@ use raft_sim_picture::marks::Mark;
 use raft_sim_picture::roles::{Layout, Roles};
 use raft_sim_picture::{Arrangement, Picture, View};
 
-use crate::dom::loading::split_points;
 use crate::drawing::spacetime::figure;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
+use crate::host::loading::split_points;
 use crate::state::story::chronicle::transitions_in;
 use crate::state::workspace::DiagramKind;
 

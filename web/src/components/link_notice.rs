@@ -6,10 +6,11 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::one_file::{OneFile, OneFileButton};
+use crate::dom::browser;
 use crate::dom::events::on_enter;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::OuterLink;
-use crate::dom::{browser, scheduler};
+use crate::host::scheduler;
 use crate::state::page::use_page;
 use crate::state::sharing::link_base;
 use crate::text::language::{t, verbatim};

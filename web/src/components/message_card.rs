@@ -7,12 +7,13 @@ use raft_sim_picture::card::Check;
 use raft_sim_scenario::text::Text;
 
 use super::board::BoardState;
+use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::react;
 use crate::dom::widgets::{CloseButton, Expander};
 use crate::dom::zoom::layout_rect;
-use crate::dom::{browser, scheduler};
 use crate::drawing::tint;
+use crate::host::scheduler;
+use crate::signal::react;
 use crate::state::page::use_page;
 use crate::state::selection::Selection;
 use crate::state::selection::facts::{Facts, deciding_check};

@@ -6,8 +6,9 @@ use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 
+use crate::dom::browser;
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
 use crate::state::page::{Dialog, use_page};
 use crate::text::language::t;
 
@@ -38,7 +39,7 @@ pub fn Modal(
     leptos::task::spawn_local(async move {
         let Some(dialog) = dialog.try_get_untracked().flatten() else { return };
         // The dialog would cover the card of a panic.
-        if browser::has_stopped() {
+        if host::has_stopped() {
             return;
         }
 

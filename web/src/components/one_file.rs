@@ -9,7 +9,8 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::When;
-use crate::dom::{browser, copy_and_save, scheduler};
+use crate::dom::{browser, copy_and_save};
+use crate::host::{self, scheduler};
 use crate::text::file_name::file_name;
 use crate::text::language::{authored, t, verbatim};
 
@@ -62,7 +63,7 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
     let status = move || match saving.get() {
         Saving::Idle => Text::default(),
         Saving::Loading => text!("Loading …"),
-        Saving::Saved(name) if browser::is_top() => {
+        Saving::Saved(name) if host::is_top() => {
             text!("Your browser saves {file}. It opens without a server.", file = Text::verbatim(name))
         }
         // An iframe does not learn whether it may download files.

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 use raft_sim_scenario::text::Text;
 
-use crate::dom::browser;
 use crate::dom::widgets::CloseButton;
+use crate::host;
 use crate::state::page::use_page;
 use crate::state::workspace::popover::{Popover, close};
 use crate::text::language::t;
@@ -28,7 +28,7 @@ pub fn PopoverButton(
             page.popover.set(None);
         } else {
             page.popover.set(Some(popover));
-            browser::enter(".pop");
+            host::focus_first_in(".pop");
         }
     };
 
@@ -67,7 +67,7 @@ pub fn PopoverCard(
         }
     };
 
-    browser::enter(".pop");
+    host::focus_first_in(".pop");
 
     view! {
         <div class=class role="dialog" aria-label=t(&title) on:keydown=escape>

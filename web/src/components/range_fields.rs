@@ -8,7 +8,7 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::fields::NumberField;
-use crate::dom::signal::react;
+use crate::signal::react;
 use crate::state::run::actions::whole_milliseconds;
 
 const MAX_MILLIS: u64 = 10_000;

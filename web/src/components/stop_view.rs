@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use super::sentence::Words;
 use super::term_view::{OpenDefinition, marks_in, open_term};
 use crate::dom::flow::{Each, Repeat};
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::use_page;
 use crate::state::run::shown_moment::OtherMessages;
 use crate::text::glossary::TermMark;

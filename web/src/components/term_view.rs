@@ -9,10 +9,11 @@ use raft_sim_scenario::Protocol;
 use super::place_link::PlaceLink;
 use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
-use crate::dom::loading::split_points;
-use crate::dom::signal::{SetIfNew as _, WithSome as _};
 use crate::dom::widgets::{CloseButton, OuterLink};
 use crate::dom::{browser, js};
+use crate::host;
+use crate::host::loading::split_points;
+use crate::signal::{SetIfNew as _, WithSome as _};
 use crate::state::learning::course::Course;
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::page::{Page, use_page};
@@ -104,7 +105,7 @@ fn DefinitionCard(term: usize, open: OpenTerm) -> impl IntoView {
         }
     };
 
-    browser::focus_soon(CARD_ID);
+    host::focus_soon(CARD_ID);
 
     view! {
         <div
@@ -140,7 +141,7 @@ fn StoryLink(story: &'static str) -> impl IntoView {
     let route = Route { back: untrack(|| page.activity()).way_back(), ..Place::Demo(story.into()).into() };
     let label = t("See it in a story");
     if page.is_embed {
-        let href = format!("{}{route}", browser::published());
+        let href = format!("{}{route}", host::published());
         return page.embed_options.links.then(|| view! { <OuterLink href>{label}</OuterLink> }.into_any());
     }
 

@@ -8,7 +8,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::text as texts;
-use crate::dom::signal::SetIfNew as _;
+use crate::signal::SetIfNew as _;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::{Pace, Playback};
 use crate::state::run::undo;

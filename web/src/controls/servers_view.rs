@@ -10,7 +10,7 @@ use super::settings_view::setting_named;
 use super::text as texts;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::{Anew, Each};
-use crate::dom::signal::react;
+use crate::signal::react;
 use crate::state::page::use_page;
 use crate::state::run::tuning::links_between;
 use crate::state::selection::Selection;

@@ -2,7 +2,7 @@
 
 use raft_sim_engine::world::run::Run;
 
-use crate::dom::loading::split_points;
+use crate::host::loading::split_points;
 use crate::state::learning::course::Watch;
 
 split_points! {

@@ -7,7 +7,7 @@ use crate::components::reference_view::with_references;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
-use crate::dom::signal::{WithSome as _, react};
+use crate::signal::{WithSome as _, react};
 use crate::state::learning::course::Course;
 use crate::state::learning::lesson_text as texts;
 use crate::state::learning::open_lesson::OpenLesson;

@@ -7,7 +7,7 @@ use raft_sim_engine::share_link::route::Overlay;
 use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::icons::DownIcon;
-use crate::dom::signal::{SetIfNew as _, WithSome as _, react};
+use crate::signal::{SetIfNew as _, WithSome as _, react};
 use crate::state::learning::course::Course;
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::learning::{chapter_link, lesson_text as texts, progress, rule_step};

@@ -20,9 +20,10 @@ use crate::components::stop_view::{Dashes, LatestEvents, StopWords};
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
-use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, focus, scheduler};
+use crate::dom::{browser, focus};
+use crate::host::{self, scheduler};
+use crate::signal::{WithSome as _, react};
 use crate::state::learning::course::Course;
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::learning::{chapter_link, lesson_text as texts};
@@ -497,6 +498,6 @@ fn reset_scroll_and_focus(page: Page, next: &'static str) {
 
     let is_free = focus::is_vacant() || browser::find(":is(.talk-buttons, dialog:not([open])) :focus").is_some();
     if is_free && browser::may_take_focus(page.is_embed) {
-        browser::focus(next);
+        host::focus(next);
     }
 }

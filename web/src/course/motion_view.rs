@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::navigation::toggle_motion;
 use crate::dom::flow::Anew;
 use crate::dom::icons::{PauseIcon, PlayIcon};
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::page::use_page;
 use crate::text::language::t;
 

@@ -15,8 +15,8 @@ use raft_sim_scenario as scenario;
 
 use super::chunks::COURSE;
 use super::{lesson_link, text as course_text};
-use crate::dom::browser;
-use crate::dom::signal::react;
+use crate::host;
+use crate::signal::react;
 use crate::state::keymap::Command;
 use crate::state::learning::chapter_link::{self, go};
 use crate::state::learning::course::{Course, Watch};
@@ -128,7 +128,7 @@ fn show(page: Page, lesson: OpenLesson, motion: Motion) {
     }
 
     page.clear_selection();
-    let animates = motion == Motion::Play && is_same_run && !browser::reduced_motion();
+    let animates = motion == Motion::Play && is_same_run && !host::reduced_motion();
     page.change(|playback| if animates { playback.play_to_stop(stop) } else { playback.jump_to_stop(stop) });
 
     if let Place::Lesson(name) = &lesson.source

@@ -1,10 +1,11 @@
-//! Small functions for the browser. In a sandboxed frame, a refused operation has no effect.
+//! Small functions for the views. In a sandboxed frame, a refused operation has no effect.
 
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use leptos::web_sys::{Blob, Document, Element, Event, HtmlElement, KeyboardEvent, Response, Storage, Window};
+use leptos::web_sys::{Blob, Document, Element, Event, HtmlElement, KeyboardEvent, Response, Window};
 use wasm_bindgen_futures::JsFuture;
 
-use super::{js, scheduler, stored_values};
+use super::js;
+use crate::host::{self, scheduler};
 
 /// The window.
 pub fn window() -> Window {
@@ -52,32 +53,11 @@ pub fn by_id(id: &str) -> Option<HtmlElement> {
     document().get_element_by_id(id)?.dyn_into().ok()
 }
 
-/// Moves the keyboard focus to an element.
-pub fn focus(id: &str) {
-    if let Some(element) = document().get_element_by_id(id) {
-        focus_on(&element);
-    }
-}
-
-/// Moves the keyboard focus to an element that is about to appear.
-pub fn focus_soon(id: &'static str) {
-    scheduler::soon(move || focus(id));
-}
-
 /// Scrolls to an element that is about to appear.
 pub fn reveal(selector: &'static str) {
     scheduler::soon(move || {
         if let Some(element) = find(selector) {
             element.scroll_into_view();
-        }
-    });
-}
-
-/// Moves the focus into an element that has just been opened, to its part with the class `first`.
-pub fn enter(selector: &'static str) {
-    scheduler::soon(move || {
-        if let Some(first) = find(&[selector, " .first"].concat()) {
-            focus_on(&first);
         }
     });
 }
@@ -131,32 +111,9 @@ pub async fn text_of(response: &Response) -> Option<String> {
     JsFuture::from(response.text().ok()?).await.ok()?.as_string()
 }
 
-/// Returns a parameter of the query.
-pub fn query(name: &str) -> Option<String> {
-    let search = window().location().search().ok()?;
-    leptos::web_sys::UrlSearchParams::new_with_str(&search).ok()?.get(name)
-}
-
-/// Returns the URL of this page without query and fragment.
-pub fn here() -> String {
-    let location = window().location();
-    let href = location.href().unwrap_or_default();
-    href.split(['?', '#']).next().unwrap_or_default().to_owned()
-}
-
 /// Returns true for the single-file page, whose module has a `blob:` URL.
 pub fn is_one_file() -> bool {
     find("script[data-wasm^='blob:']").is_some()
-}
-
-/// Returns the URL for links to this page. A single-file page can name its copy on the web, which friends can open.
-pub fn published() -> String {
-    root().get_attribute("data-address").unwrap_or_else(here)
-}
-
-/// Returns true if the reader's system asks for less motion.
-pub fn reduced_motion() -> bool {
-    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// Returns true if the reader's main pointer is a finger and not a mouse.
@@ -169,66 +126,9 @@ pub fn has_touchscreen() -> bool {
     matches_media("(any-pointer: coarse)")
 }
 
-fn matches_media(query: &str) -> bool {
+/// Returns true if a media query matches.
+pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
-}
-
-/// Returns true if the URL asks for an embed.
-pub fn is_embed() -> bool {
-    query("embed").as_deref() == Some("1")
-}
-
-/// Returns the storage, to which no other function has access. An embed has none, whatever its iframe permits, because
-/// another site controls it. `boot.js` has the same guard.
-pub(super) fn storage() -> Option<Storage> {
-    if is_embed() { None } else { window().local_storage().ok().flatten() }
-}
-
-/// Stores a setting of the reader for the next visit; `boot.js` reads it. If the browser refuses, the setting is lost
-/// after this visit.
-pub fn store(name: &str, value: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(&storage_key(name), value);
-    }
-}
-
-/// Returns a value that an earlier visit stored.
-pub fn stored(name: &str) -> Option<String> {
-    storage()?.get_item(&storage_key(name)).ok().flatten()
-}
-
-/// Notes a value for this tab alone. It survives a reload, and the browser deletes it with the tab.
-pub fn store_in_tab(name: &str, value: &str) {
-    if let Some(storage) = tab_storage() {
-        let _ = storage.set_item(&storage_key(name), value);
-    }
-}
-
-/// Returns a value that this tab has noted.
-pub fn stored_in_tab(name: &str) -> Option<String> {
-    tab_storage()?.get_item(&storage_key(name)).ok().flatten()
-}
-
-fn tab_storage() -> Option<Storage> {
-    if is_embed() { None } else { window().session_storage().ok().flatten() }
-}
-
-/// Returns the key of a value in the storage, which other pages of the same site share.
-pub(super) fn storage_key(name: &str) -> String {
-    if stored_values::find(name).is_none() {
-        let error = ["dom/stored_values.rs does not list the stored value ", name].concat();
-        js::call(&js::get(&window(), "console"), "error", &[error.into()]);
-    }
-    [STORAGE_PREFIX, name].concat()
-}
-
-const STORAGE_PREFIX: &str = "raft-playground.";
-
-/// Returns the names of all stored values, including those of other releases.
-pub fn stored_names() -> Vec<String> {
-    let Some(storage) = storage() else { return Vec::new() };
-    let keys = (0..storage.length().unwrap_or_default()).filter_map(|index| storage.key(index).ok().flatten());
-    keys.filter_map(|key| key.strip_prefix(STORAGE_PREFIX).map(String::from)).collect()
 }
 
 /// Returns the computed value of a CSS property or variable, which is an empty string if it is not set.
@@ -257,33 +157,8 @@ pub fn mark_app(name: &str, value: Option<&str>) {
     }
 }
 
-/// Returns the width of the window.
-pub fn width() -> f64 {
-    window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default()
-}
-
-/// Returns the height of the window.
-pub fn height() -> f64 {
-    window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default()
-}
-
-/// Returns the fragment of the URL with its `#`, or an empty text.
-pub fn fragment() -> String {
-    window().location().hash().unwrap_or_default()
-}
-
-/// Returns true after a panic.
-pub fn has_stopped() -> bool {
-    root().get_attribute("data-boot").as_deref() == Some("stopped")
-}
-
-/// Returns false in an iframe.
-pub fn is_top() -> bool {
-    js_sys::Object::is(&js::get(&window(), "parent"), &window())
-}
-
 /// Returns false in an embed or iframe that lacks the focus, because taking it would scroll the outer page.
 pub fn may_take_focus(is_embed: bool) -> bool {
-    let is_standalone = is_top() && !is_embed;
+    let is_standalone = host::is_top() && !is_embed;
     is_standalone || document().has_focus().unwrap_or(false)
 }

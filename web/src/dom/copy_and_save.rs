@@ -7,7 +7,8 @@ use leptos::web_sys::{Clipboard, Event, File, HtmlInputElement, HtmlTextAreaElem
 use raft_sim_scenario::text::Text;
 
 use super::events::select_all;
-use super::{browser, js, scheduler};
+use super::{browser, js};
+use crate::host::scheduler;
 use crate::text::language::t;
 
 /// Saves a text as a file. A sandboxed frame may refuse this.

@@ -9,7 +9,7 @@ use super::browser;
 use super::events::on_window;
 use super::flow::Anew;
 use super::icons::DownIcon;
-use super::signal::SetIfNew as _;
+use crate::signal::SetIfNew as _;
 use crate::text::language::t;
 
 /// A button that opens its children in a sheet. Escape closes it, and so does a click or the focus elsewhere.

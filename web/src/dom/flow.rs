@@ -15,7 +15,7 @@ use std::any::Any;
 use leptos::prelude::*;
 
 use super::rows::{Item, Row, Rows};
-use super::signal::{react, sealed};
+use crate::signal::{react, sealed};
 
 /// Shows its children while a condition holds, and otherwise the fallback.
 #[component]

@@ -17,7 +17,8 @@ use leptos::wasm_bindgen::closure::Closure;
 use leptos::web_sys::{Element, MutationObserver, MutationObserverInit};
 
 use super::events::on_window;
-use super::{browser, js, scheduler};
+use super::{browser, js};
+use crate::host::scheduler;
 
 const CARDS: &str = "dialog, [role=dialog], .dropdown-sheet, .message-card";
 const REGIONS: &str = "[tabindex], main, section, aside, nav, header, footer";

@@ -38,6 +38,14 @@ pub fn with(file: &'static str, name: &'static str, then: impl FnOnce(Option<Fun
     });
 }
 
+/// The script with the editor of the user's program, and with its worker.
+pub const PROGRAM: &str = "program/program.js";
+
+/// Does the same for [`PROGRAM`]. The first argument of its function names the operation.
+pub fn with_program(then: impl FnOnce(Option<Function>) + 'static) {
+    with(PROGRAM, "raftProgram", then);
+}
+
 /// Adds a `<script>` to the document, and calls `on_end` when it has loaded or failed.
 fn append_script(file: &str, on_end: impl Fn() + Clone + 'static) {
     let url = browser::versioned(file);

@@ -1,4 +1,4 @@
-//! The browser: shared components, animation frames, storage. No other layer below the features uses the browser.
+//! The elements of the browser, for the views: shared components, events, the focus, files. The logic has `host`.
 #![cfg(target_arch = "wasm32")]
 
 pub(crate) mod browser;
@@ -6,11 +6,9 @@ pub(crate) mod browser_translation;
 pub(crate) mod direction;
 pub(crate) mod js;
 pub(crate) mod events;
-pub(crate) mod scheduler;
 pub(crate) mod focus;
 pub(crate) mod press;
 pub(crate) mod double_click;
-pub(crate) mod signal;
 mod rows;
 pub(crate) mod flow;
 pub(crate) mod icons;
@@ -21,12 +19,10 @@ pub(crate) mod charts;
 pub(crate) mod copy_and_save;
 pub(crate) mod dropped;
 pub(crate) mod lazy_script;
-pub(crate) mod loading;
+mod lazy_view;
 pub(crate) mod log_advice;
 pub(crate) mod resize;
-pub(crate) mod storage;
 pub(crate) mod storage_text;
-pub(crate) mod stored_values;
 pub(crate) mod text_file;
-pub(crate) mod versions;
+pub(crate) mod version_cards;
 pub(crate) mod zoom;

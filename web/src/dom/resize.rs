@@ -6,6 +6,7 @@ use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{HtmlElement, ResizeObserver};
 
 use super::{browser, js};
+use crate::host;
 
 /// Calls a function with each new size of an element while the element is visible.
 pub fn watch_size(element: &HtmlElement, mut on_resize: impl FnMut(f64, f64) + 'static) {
@@ -26,7 +27,7 @@ pub fn watch_box(element: &HtmlElement, mut on_resize: impl FnMut(f64, f64) + 's
     observer.observe(element);
 
     // Report once by a timer, too: an iframe out of view gets no resize events, but its page can be printed.
-    let timer = if browser::is_top() {
+    let timer = if host::is_top() {
         JsValue::UNDEFINED
     } else {
         js::call(&browser::window(), "setTimeout", &[report_size.as_ref().clone()])

@@ -3,7 +3,7 @@
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::storage::Refusal;
+use crate::host::storage::Refusal;
 
 /// The button that takes another version.
 pub const RESTORE: &str = "Restore it";

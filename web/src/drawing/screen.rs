@@ -13,6 +13,7 @@ use raft_sim_picture::{Arrangement, Layer, Moment, Picture, Seating, View};
 use super::canvas::{Access, Canvas};
 use super::text;
 use crate::dom::browser;
+use crate::host;
 use crate::text::language::Say;
 
 /// The real time that a slide takes.
@@ -93,7 +94,7 @@ impl Screen {
     /// Gives it another size. If `may_slide` is set, the servers slide to their new places, unless the whole window
     /// has changed.
     pub fn resize(&mut self, width: f64, height: f64, may_slide: bool) {
-        let window_size = (browser::width(), browser::height());
+        let window_size = (host::width(), host::height());
         let slides = may_slide && window_size == self.window_size && self.is_visible();
         // Any slide goes on if only a card below the picture has changed.
         let continues = width == self.size.0 && self.slide.is_some();
@@ -104,7 +105,7 @@ impl Screen {
         self.window_size = window_size;
         self.size = (width, height);
         self.reset_scale();
-        self.is_phone = width < PHONE_WIDTH && browser::width() < PHONE_WIDTH;
+        self.is_phone = width < PHONE_WIDTH && host::width() < PHONE_WIDTH;
 
         // No real seating has the height 0, so the next `show` sees a change and draws everything again.
         self.picture.seating.height = 0.0;

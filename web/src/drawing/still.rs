@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use super::canvas::{Access, Canvas};
 use crate::dom::resize::watch_size;
-use crate::dom::signal::react;
+use crate::signal::react;
 
 /// Draws a picture in its own size, and again when a signal in `picture` changes. A stylesheet can make it smaller.
 ///

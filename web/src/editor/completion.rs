@@ -12,8 +12,9 @@ use raft_sim_scenario::text::Text;
 use super::field::Placement;
 use super::text as texts;
 use super::view::Editor;
-use crate::dom::{browser, scheduler};
+use crate::dom::browser;
 use crate::editor::line_and_column;
+use crate::host::scheduler;
 use crate::text::language::t;
 
 /// The id of the list.

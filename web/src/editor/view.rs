@@ -21,10 +21,11 @@ use super::controls::{EditorBar, EditorStatus, OutdatedCard, TextLinkCard};
 use super::field::{EditorFrame, Field};
 use super::text as texts;
 use crate::dom::flow::When;
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::versions::{VersionCards, Versions};
-use crate::dom::{browser, scheduler};
+use crate::dom::version_cards::VersionCards;
 use crate::editor::{Draft, Missed, current_line, has_comments, step_of_line, time_of_step};
+use crate::host::versions::Versions;
+use crate::host::{self, scheduler};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::Command;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::{BranchEdit, Edit};
@@ -104,7 +105,7 @@ pub fn toggle(page: Page) {
 
     page.show_panel(PANEL.id);
     scroll_to_top();
-    browser::focus_soon(super::field::ID);
+    host::focus_soon(super::field::ID);
 }
 
 /// The state that the parts of the panel share.

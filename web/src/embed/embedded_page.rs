@@ -8,8 +8,9 @@ use raft_sim_scenario::ParseError;
 
 use super::post_message;
 use crate::dom::events::on_window;
-use crate::dom::signal::react;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
+use crate::host::{self, scheduler};
+use crate::signal::react;
 use crate::state::embed_options::{CHART_FIGURE_HEIGHT, STAGED_HEIGHT, story_height};
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::page::Page;
@@ -52,7 +53,7 @@ pub fn begin(page: Page) {
 pub fn start_at_first_change(page: Page) {
     Effect::new(move || {
         page.version.track();
-        if page.poster.get_untracked() && page.is_edited() && !browser::reduced_motion() {
+        if page.poster.get_untracked() && page.is_edited() && !host::reduced_motion() {
             untrack(|| page.play());
         }
     });
@@ -71,7 +72,7 @@ pub fn set_unread(page: Page, is_unread: bool) {
 
 /// Sends the preferred height to the embedding page.
 pub fn report_height(page: Page) {
-    let width = browser::width();
+    let width = host::width();
     if width > 0.0 && (post_message::has_sent_height(page) || is_complete(page)) {
         post_message::resize(page, preferred_height(page, width));
     }

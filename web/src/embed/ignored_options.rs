@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 
 use crate::dom::{browser, js};
+use crate::host;
 use crate::state::page::Page;
 
 /// The options of the sandbox and the viewer. A lesson and a level have their own parts and controls.
@@ -20,7 +21,7 @@ pub fn warn(page: Page) {
     if page.has_lesson() || page.has_level() {
         // Neither has a poster, so `poster=0` gets what it asks for.
         let is_used = |name: &str| (is_inline_lesson && name == "controls") || (name == "poster" && !options.poster);
-        for name in NOT_ON_STAGE.into_iter().filter(|name| browser::query(name).is_some() && !is_used(name)) {
+        for name in NOT_ON_STAGE.into_iter().filter(|name| host::query(name).is_some() && !is_used(name)) {
             warn_about(name, "A lesson or a level has its own parts and controls.");
         }
     }

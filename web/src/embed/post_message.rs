@@ -22,8 +22,9 @@ use super::commands::{self, Field, Request};
 use super::embedded_page;
 use super::stops::{self, CurrentStop};
 use crate::dom::events::on_window;
-use crate::dom::{browser, js, loading, scheduler};
+use crate::dom::{browser, js};
 use crate::drawing::history::main_records;
+use crate::host::{self, loading, scheduler};
 use crate::state::keymap::Command;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Notice, Page};
@@ -303,7 +304,7 @@ fn post(page: Page, kind: &str, fields: &[(&str, JsValue)]) {
 
 fn send(page: Page, to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
     let channel = page.state::<Conversation>().channel.borrow().clone();
-    let channel = JsValue::from(channel.or_else(|| browser::query("channel")).unwrap_or_default());
+    let channel = JsValue::from(channel.or_else(|| host::query("channel")).unwrap_or_default());
     let envelope = [("raftPlayground", 1.into()), ("channel", channel), ("type", kind.into())];
     let message = js::object(&[&envelope, fields].concat());
 

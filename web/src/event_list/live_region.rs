@@ -9,10 +9,10 @@ use raft_sim_scenario::text::Text;
 
 use super::description::summary;
 use crate::dom::flow::Anew;
-use crate::dom::signal::SetIfNew as _;
 use crate::drawing::ClusterState;
 use crate::drawing::history::main_records;
 use crate::drawing::partition::network;
+use crate::signal::SetIfNew as _;
 use crate::state::page::{Model, PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::{Playback, Reader};
 use crate::text::common;

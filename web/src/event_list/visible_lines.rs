@@ -16,9 +16,9 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{Weight, line, line_at, own_rule};
 use raft_sim_scenario::Scenario;
 
-use crate::dom::scheduler;
-use crate::dom::signal::SetIfNew as _;
 use crate::drawing::history::main_records;
+use crate::host::scheduler;
+use crate::signal::SetIfNew as _;
 use crate::state::page::{EventLine, EventList, Model, Page};
 use crate::state::playback::Playback;
 use crate::text::{common, setting_text};

@@ -11,9 +11,10 @@ use super::settings_view::ExamSelect;
 use super::story_question_view::{OpenStoryQuestion, translated};
 use crate::components::modal::Modal;
 use crate::components::reference_view::with_references;
+use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::signal::react;
-use crate::dom::{browser, scheduler, storage};
+use crate::host::{self, scheduler, storage};
+use crate::signal::react;
 use crate::state::learning::chapter_link;
 use crate::state::learning::course::Course;
 use crate::state::page::use_page;
@@ -73,7 +74,7 @@ impl Practice {
     /// Changes the round for a button that disappears with the change, and moves its focus to the heading.
     fn change_and_refocus(&self, change: impl FnOnce(&mut Round)) {
         self.change(change);
-        browser::focus(HEADING);
+        host::focus(HEADING);
     }
 }
 
@@ -169,7 +170,7 @@ fn NewRoundCard(level: Level, wanted: RwSignal<Option<Level>>) -> impl IntoView 
     let start = move |_| practice.change_and_refocus(|round| *round = random_round(level));
     let decline = move |_| {
         wanted.set(None);
-        browser::focus(HEADING);
+        host::focus(HEADING);
     };
 
     view! {
@@ -198,7 +199,7 @@ fn PracticeQuestion(position: usize, question: RoundQuestion) -> impl IntoView {
     let submit = move || {
         if let Some(answer) = chosen.get_untracked() {
             practice.change(|round| round.submit(answer));
-            browser::focus_soon(VERDICT);
+            host::focus_soon(VERDICT);
         }
     };
     // A form would do this by itself, but a sandboxed iframe refuses forms.

@@ -5,12 +5,12 @@ use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, OwnQuestion,
 use raft_sim_scenario::text::Text;
 
 use super::text as texts;
-use crate::dom::browser;
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Repeat;
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::versions::VersionCards;
+use crate::dom::version_cards::VersionCards;
+use crate::host;
+use crate::signal::{SetIfNew as _, react};
 use crate::state::learning::exam::ChosenExam;
 use crate::state::page::use_page;
 use crate::text::common;
@@ -191,7 +191,7 @@ fn OwnQuestionRow(chosen: EditedExam, position: usize) -> impl IntoView {
         }
     };
     let remove = move |_| {
-        browser::focus(FIELDS);
+        host::focus(FIELDS);
         error.set(Text::default());
         chosen.change(|exam| _ = exam.own.remove(position));
     };

@@ -14,12 +14,12 @@ use super::paper_view::ExamPaper;
 use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
-use crate::dom::browser;
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::flow::When;
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::storage::{self, Refusal, Value};
-use crate::dom::versions::StorageWarning;
+use crate::dom::version_cards::StorageWarning;
+use crate::host;
+use crate::host::storage::{self, Refusal, Value};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::{Page, use_page};
 use crate::state::sharing::link_base;
 use crate::text::language::t;
@@ -81,7 +81,7 @@ fn StoredQuestion(answers: Answers, position: usize, question: Question) -> impl
 fn SheetNotes(answers: Answers) -> impl IntoView {
     let take = move |_| {
         answers.take_stored();
-        browser::focus("sheet-link");
+        host::focus("sheet-link");
     };
 
     view! {

@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use super::counterfactual::{self, SearchStage};
 use super::rule_view;
 use super::view::{self, AttemptCard};
-use crate::dom::loading::split_points;
+use crate::host::loading::split_points;
 use crate::state::learning::quiz::{Counterfactual, ProgramHalt};
 use crate::state::learning::quiz_text;
 use crate::state::page::Page;

@@ -15,8 +15,9 @@ use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 use super::chunks::TOOLS;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler::{self, Job};
-use crate::dom::signal::WithSome as _;
+use crate::host;
+use crate::host::scheduler::{self, Job};
+use crate::signal::WithSome as _;
 use crate::state::learning::quiz::{Asked, Counterfactual};
 use crate::state::learning::quiz_text as texts;
 use crate::state::page::{Page, use_page};
@@ -92,7 +93,7 @@ pub fn CounterfactualOffer(asked: Memo<Option<Asked>>) -> impl IntoView {
 /// A status text that replaces the button and takes its focus.
 #[component]
 fn SearchStatus(#[prop(into)] words: Text) -> impl IntoView {
-    browser::focus_soon("otherwise");
+    host::focus_soon("otherwise");
     view! {
         <span role="status" id="otherwise" tabindex="-1">
             {t(words)}

@@ -10,7 +10,7 @@ use super::writing_view::WrittenAnswer;
 use crate::components::sentence::{PointingSentence, Sentence};
 use crate::dom::direction::directed;
 use crate::dom::flow::{Repeat, When};
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::keymap::Command;
 use crate::state::learning::quiz::{Asked, Halt, Mark, ProgramHalt};
 use crate::state::learning::quiz_text as texts;

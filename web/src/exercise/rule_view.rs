@@ -19,12 +19,12 @@ use super::step_view::{self, Step, StepHead, StepHintButton, StepNotes};
 use super::view::{StartOverButton, StudentsLinkButton, with_attempt};
 use super::{Attempt, rule_text as texts, text as exercise_text};
 use crate::components::reference_view::{section_tag, with_references};
-use crate::dom::browser;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::react;
 use crate::dom::widgets::Prose;
+use crate::host;
+use crate::signal::react;
 use crate::state::keymap::Command;
 use crate::state::learning::progress;
 use crate::state::learning::rule_failure::{self, Failure};
@@ -483,5 +483,5 @@ fn announce(page: Page, says: Text) {
 /// Opens a run of the exercise at the time `at`, and moves the focus. The run plays if `at` is 0.
 pub(super) fn show(page: Page, run: OpenRun, at: Time, focus: &'static str) {
     page.open_run(run, at, at == Time::ZERO);
-    browser::focus_soon(focus);
+    host::focus_soon(focus);
 }

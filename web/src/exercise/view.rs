@@ -18,8 +18,8 @@ use crate::components::one_file::OneFile;
 use crate::components::reference_view::with_references;
 use crate::dom::copy_and_save::{COPIED, copy};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::react;
-use crate::dom::{browser, loading, scheduler};
+use crate::host::{self, loading, scheduler};
+use crate::signal::react;
 use crate::state::keymap::Command;
 use crate::state::learning::rule_step;
 use crate::state::page::{Dialog, Page, use_page};
@@ -181,7 +181,7 @@ pub(super) fn StartOverButton(class: &'static str) -> impl IntoView {
         run.extras.role = page.read(|playback| playback.role().clone());
         page.open_run(run, Time::ZERO, false);
         page.change(Playback::show_readers_turn);
-        browser::focus_soon(if untrack(|| has_card(page)) { "play" } else { rule_step::FIELD });
+        host::focus_soon(if untrack(|| has_card(page)) { "play" } else { rule_step::FIELD });
     };
 
     let is_offered = !page.embed_options.readonly && page.layout.get_untracked() != Layout::Whiteboard;

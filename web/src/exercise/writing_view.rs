@@ -7,7 +7,7 @@ use raft_sim_scenario::{MAX_TEXT, clean_text};
 
 use super::writing_text as texts;
 use crate::dom::flow::Anew;
-use crate::dom::signal::{WithSome as _, react};
+use crate::signal::{WithSome as _, react};
 use crate::state::learning::quiz::Asked;
 use crate::state::page::use_page;
 use crate::state::playback::Edit;

@@ -18,8 +18,9 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::EditedRule;
 
 use super::{Finding, Search, Stage, Tally, Target, text as texts};
-use crate::dom::signal::react;
-use crate::dom::{browser, js, lazy_script};
+use crate::dom::{js, lazy_script};
+use crate::host;
+use crate::signal::react;
 use crate::state::page::Page;
 
 const SCRIPT: &str = "search/search.js";
@@ -200,7 +201,7 @@ fn receive(page: Page, message: &JsValue) {
     });
 
     if current_search(page).with_untracked(|search| matches!(search.stage, Stage::Found(_))) {
-        browser::focus_soon("hunt-open");
+        host::focus_soon("hunt-open");
     }
 }
 

@@ -9,11 +9,11 @@ use raft_sim_scenario::text::Text;
 use super::script::{self, RANDOM_RUNS, StartFrom};
 use super::{BUDGET, Finding, Stage, Target, budget_error, text as texts};
 use crate::components::built_in_only::{ToolRefusal, has_programs};
-use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::{Expander, NotLoaded, Prose};
+use crate::host;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
@@ -235,8 +235,8 @@ fn open_finding(page: Page, found: &Finding) {
     page.arrange(|workspace| workspace.tab = EVENT_LIST);
 
     // Playing would cancel a long seek to the beginning of the finding.
-    if !browser::reduced_motion() && !page.with(Model::is_seeking) {
+    if !host::reduced_motion() && !page.with(Model::is_seeking) {
         page.play();
     }
-    browser::focus_soon("play");
+    host::focus_soon("play");
 }

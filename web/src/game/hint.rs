@@ -9,8 +9,8 @@ use std::cell::{Cell, RefCell};
 use leptos::prelude::*;
 use raft_sim_classroom::game::{Game, Hint, Hints, Move};
 
-use crate::dom::scheduler::{self, Job};
-use crate::dom::signal::SetIfNew as _;
+use crate::host::scheduler::{self, Job};
+use crate::signal::SetIfNew as _;
 use crate::state::page::Page;
 
 static SEARCH: Job = Job::idle();

@@ -4,7 +4,7 @@ use raft_library::levels;
 use raft_sim_classroom::game::Move;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
-use crate::dom::storage;
+use crate::host::storage;
 
 /// The name under which the browser stores the link with the player's solutions.
 pub(super) const STORED: &str = "levels";

@@ -13,8 +13,8 @@ use raft_sim_scenario::text;
 use super::share_view::SolutionsField;
 use super::{link, table, text as texts};
 use crate::components::modal::Modal;
-use crate::dom::browser;
 use crate::dom::flow::Anew;
+use crate::host;
 use crate::state::page::{Page, use_page};
 use crate::state::place::activity::EXERCISES_SECTION;
 use crate::text::common;
@@ -47,7 +47,7 @@ struct MapEntry {
 pub fn LevelMapDialog() -> impl IntoView {
     let page = use_page();
     let linked = RwSignal::new(page.state::<LinkedSolutions>().0.take());
-    browser::enter("dialog");
+    host::focus_first_in("dialog");
 
     let open_exercises = move |_| open(page, Place::Library(EXERCISES_SECTION.into()).into());
 

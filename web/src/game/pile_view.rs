@@ -19,8 +19,9 @@ use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
-use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::{CloseButton, Expander};
+use crate::host;
+use crate::signal::SetIfNew as _;
 use crate::state::page::{Page, use_page};
 use crate::state::selection::facts::Facts;
 use crate::state::selection::reveal::Checks;
@@ -34,7 +35,7 @@ fn toggle(page: Page, pile: &WaitingPile) {
     let link = link_of(pile);
     page.clear_selection();
     table(page).pile.update(|open| *open = if *open == link { None } else { link });
-    browser::enter(".pile-card");
+    host::focus_first_in(".pile-card");
 }
 
 fn is_open(page: Page, pile: &WaitingPile) -> bool {
@@ -56,7 +57,7 @@ fn link_of(pile: &WaitingPile) -> Option<(ServerId, ServerId)> {
 
 /// Closes the messages of a link, and returns the focus to their pile.
 pub(super) fn close(page: Page, (from, to): (ServerId, ServerId)) {
-    browser::focus(&pile_id(Place::Server(from), Place::Server(to)));
+    host::focus(&pile_id(Place::Server(from), Place::Server(to)));
     table(page).pile.set(None);
 }
 

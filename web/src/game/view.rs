@@ -13,12 +13,12 @@ use super::{link, text as texts};
 use crate::components::modal::HelpButton;
 use crate::components::place_link::PlaceLink;
 use crate::components::sentence::Sentence;
-use crate::dom::browser;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
-use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
+use crate::host;
+use crate::signal::WithSome as _;
 use crate::state::learning::open_game::GameScene;
 use crate::state::page::{Dialog, Page, use_page};
 use crate::text::language::{authored, t};
@@ -219,7 +219,7 @@ pub(super) fn ContinueButton(#[prop(optional)] id: Option<&'static str>) -> impl
         (Some(route), _) => _ = page.go(route),
         (None, Some(name)) => {
             page.go(link::shipped(name));
-            browser::focus_soon("board-row-1");
+            host::focus_soon("board-row-1");
         }
         (None, None) => open_map(page),
     };

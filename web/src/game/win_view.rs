@@ -14,9 +14,10 @@ use super::text as texts;
 use super::view::ContinueButton;
 use crate::components::reference_view::WithReferences;
 use crate::components::sentence::Sentence;
+use crate::dom::browser;
 use crate::dom::flow::When;
-use crate::dom::signal::{WithSome as _, react};
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
+use crate::signal::{WithSome as _, react};
 use crate::state::learning::open_game::{GameScene, OpenGame};
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
@@ -107,7 +108,7 @@ fn next_scene(open: &OpenGame, button: Button) -> Option<GameScene> {
         (_, Button::Other) => GameScene::Read,
         (_, Button::Main) => {
             let replay = Arc::new(open.game.replay()?);
-            let moves = if browser::reduced_motion() { replay.correct.made().len() } else { 0 };
+            let moves = if host::reduced_motion() { replay.correct.made().len() } else { 0 };
             GameScene::Replay { replay, moves, has_rule: true }
         }
     })
@@ -166,6 +167,6 @@ pub(super) fn WinCard() -> impl IntoView {
 /// Moves the focus to the next thing to do.
 fn take_focus(page: Page) {
     if browser::may_take_focus(page.is_embed) {
-        browser::focus(CONTINUE);
+        host::focus(CONTINUE);
     }
 }

@@ -6,7 +6,7 @@ use super::beside::{Pair, beside};
 use super::grading::with_results;
 use super::text as texts;
 use crate::dom::flow::When;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
 use crate::state::page::{Page, use_page};
 use crate::state::toggle;
 use crate::text::language::t;
@@ -29,7 +29,7 @@ impl ChosenRows {
         self.open.set(false);
         // The focus brings the row back into view.
         if let Some(row) = self.rows.with_untracked(|rows| rows.last().copied()) {
-            scheduler::soon(move || browser::focus(&button_id(row)));
+            scheduler::soon(move || host::focus(&button_id(row)));
         }
     }
 }

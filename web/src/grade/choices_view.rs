@@ -7,7 +7,7 @@ use super::grading::Grading;
 use super::text as texts;
 use crate::dom::fields::Labelled;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::page::use_page;
 use crate::text::language::{t, verbatim};
 

@@ -7,7 +7,7 @@ use leptos::wasm_bindgen::JsValue;
 use raft_sim_classroom::class_list::steps::step;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::dom::scheduler::{self, AWAITED_SLICE_MICROS};
+use crate::host::scheduler::{self, AWAITED_SLICE_MICROS};
 
 /// Does the steps that fit into one slice. Returns the result if they were the last ones.
 pub fn slice<T>(mut work: Pin<&mut dyn Future<Output = T>>) -> Option<T> {

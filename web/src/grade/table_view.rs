@@ -5,10 +5,10 @@ use raft_sim_classroom::class_list::Results;
 
 use super::grading::{Grading, with_results};
 use super::text as texts;
-use crate::dom::browser;
 use crate::dom::charts::NamedTable;
 use crate::dom::fields::Labelled;
 use crate::dom::flow::{Anew, When};
+use crate::host;
 use crate::state::page::use_page;
 use crate::text::language::t;
 
@@ -39,7 +39,7 @@ pub fn StudentTable(
     let show_next = move |_| {
         first_shown.update(|first| *first += SHOWN_ROWS);
         // The focus brings the top of the table into view.
-        browser::focus(PART_FIELD);
+        host::focus(PART_FIELD);
     };
     let has_next = move || first_shown.get() + SHOWN_ROWS < count;
     let part_field = (count > SHOWN_ROWS).then(|| view! { <PartField count /> });

@@ -9,7 +9,7 @@ use raft_sim_explain::inspect::{Explanation, Subject};
 use raft_sim_scenario::text;
 
 use crate::dom::flow::When;
-use crate::dom::signal::{WithSome as _, react};
+use crate::signal::{WithSome as _, react};
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::selection::Selection;

@@ -10,10 +10,10 @@ use super::departure::ReturnButton;
 use super::exchange::{FollowedCard, Onward};
 use crate::components::board::mark_deciding;
 use crate::components::message_card::{CheckList, MessageCard};
-use crate::dom::browser;
 use crate::dom::flow::{Anew, Each, When};
-use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::widgets::Expander;
+use crate::host;
+use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::{self, Command};
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
@@ -132,7 +132,7 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
             page.close_card();
             page.play();
         } else {
-            page.change(|playback| playback.follow(!browser::reduced_motion()));
+            page.change(|playback| playback.follow(!host::reduced_motion()));
         }
     };
 

@@ -13,8 +13,8 @@ use super::text as texts;
 use crate::components::reference_view::with_references;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler::{self, Job};
 use crate::drawing::geometry::tenths;
+use crate::host::scheduler::{self, Job};
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::search::{Offer, Opens};
 use super::search_view::{self, Inquiry, SearchResults};
-use crate::dom::loading::split_points;
+use crate::host::loading::split_points;
 use crate::state::page::Page;
 
 split_points! {

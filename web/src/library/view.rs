@@ -17,9 +17,10 @@ use super::{FIRST_STORIES, Section, search_text, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::components::reference_view::with_references;
+use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::OuterLink;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
 use crate::library;
 use crate::state::learning::course::Course;
 use crate::state::learning::{answer_link, progress};
@@ -132,7 +133,7 @@ fn scroll_to_top() {
 /// Shows the part of the page that the reader has left, with the focus on the link or the search.
 fn return_to(left: &LeftPlace) {
     match &left.exit {
-        Exit::Search(_) => browser::focus(SEARCH),
+        Exit::Search(_) => host::focus(SEARCH),
         Exit::Link(href) => {
             if let Some(link) = browser::find(&format!(".library main a[href=\"{href}\"]")) {
                 browser::focus_on(&link);
@@ -154,7 +155,7 @@ fn set_initial_focus(page: Page) {
     match card.or_else(|| browser::find(".library .first")) {
         Some(last_visited) => browser::focus_on(&last_visited),
         // On a phone, a focused field opens the keyboard.
-        None if !browser::has_coarse_pointer() => browser::focus(SEARCH),
+        None if !browser::has_coarse_pointer() => host::focus(SEARCH),
         None => {}
     }
 }

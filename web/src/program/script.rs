@@ -20,8 +20,9 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::{Playing, Test, result_without_failure, stored, text as texts};
 use crate::dom::copy_and_save::save_file;
-use crate::dom::signal::SetIfNew as _;
-use crate::dom::{browser, js, lazy_script, scheduler, text_file};
+use crate::dom::{browser, js, lazy_script, text_file};
+use crate::host::{self, scheduler};
+use crate::signal::SetIfNew as _;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
 use crate::state::workspace::PROGRAM;
@@ -280,7 +281,7 @@ pub(super) fn stop_tests(page: Page) {
 /// Opens the panel, and tests the program there.
 pub fn show_tests(page: Page) {
     page.show_panel(PROGRAM);
-    browser::focus_soon("tab-program");
+    host::focus_soon("tab-program");
     if !state(page).is_testing.get_untracked() {
         start_tests(page);
     }

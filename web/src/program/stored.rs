@@ -7,10 +7,12 @@ use leptos::prelude::*;
 
 use super::{script, text as texts};
 use crate::dom::flow::When;
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::versions::{VersionCards, Versions};
+use crate::dom::version_cards::VersionCards;
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, js, storage};
+use crate::dom::{browser, js};
+use crate::host::versions::Versions;
+use crate::host::{self, storage};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
@@ -131,7 +133,7 @@ pub fn StoredCodeCards() -> impl IntoView {
     let show = move |code: &str| script::replace(page, Some(code.to_owned()));
     let close = move || {
         own_code.set(None);
-        browser::focus(FIELD);
+        host::focus(FIELD);
     };
     let restore_own_code = move |_| {
         if let Some(code) = own_code.get_untracked() {

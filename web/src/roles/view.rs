@@ -12,13 +12,14 @@ use raft_sim_picture::{Arrangement, View};
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
+use crate::dom::browser;
 use crate::dom::resize::watch_size;
-use crate::dom::signal::react;
-use crate::dom::{browser, scheduler};
 use crate::drawing::canvas::{Access, Canvas};
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::fact_of;
 use crate::drawing::{diagram_size, translated};
+use crate::host::scheduler;
+use crate::signal::react;
 use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::selection::Selection;

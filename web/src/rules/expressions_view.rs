@@ -16,8 +16,9 @@ use crate::components::reference_view::section_tag;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
+use crate::dom::js;
 use crate::dom::widgets::Prose;
-use crate::dom::{browser, js, scheduler};
+use crate::host::{self, scheduler};
 use crate::state::learning::rule_failure::{self, Failure};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
@@ -106,7 +107,7 @@ impl RuleField {
         }
 
         self.completions.set(Default::default());
-        scheduler::soon(move || browser::focus(&self.id()));
+        scheduler::soon(move || host::focus(&self.id()));
     }
 
     /// Starts the run again with the text of the field, unless it has an error.

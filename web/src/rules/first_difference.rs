@@ -12,9 +12,9 @@ use raft_sim_scenario::text::Text;
 
 use super::text as texts;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler::{self, Job};
-use crate::dom::signal::SetIfNew as _;
 use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
+use crate::host::scheduler::{self, Job};
+use crate::signal::SetIfNew as _;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
 use crate::text::common::moment;

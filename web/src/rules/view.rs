@@ -18,9 +18,10 @@ use crate::components::reference_view::section_tag;
 use crate::dom::browser;
 use crate::dom::flow::When;
 use crate::dom::icons::DownIcon;
-use crate::dom::signal::react;
 use crate::dom::widgets::Expander;
 use crate::drawing::ClusterState;
+use crate::host;
+use crate::signal::react;
 use crate::state::keymap::Command;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
@@ -43,7 +44,7 @@ pub fn toggle(page: Page) {
 pub fn open(page: Page) {
     page.show_panel(ID);
     scroll_to_top();
-    browser::focus_soon("rule-search");
+    host::focus_soon("rule-search");
     // In a narrow embed, the list is further down.
     if page.is_embed {
         browser::reveal("#tab-rules");

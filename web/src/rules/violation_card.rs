@@ -12,9 +12,9 @@ use raft_sim_scenario::text;
 
 use super::{Side, ViolationFacts, text as texts};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::emphasis::Fact;
+use crate::signal::WithSome as _;
 use crate::state::embed_options::Part;
 use crate::state::keymap::Command;
 use crate::state::learning::quiz::Halt;

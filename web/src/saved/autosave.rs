@@ -7,7 +7,7 @@ use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::{format, parse};
 
-use crate::dom::storage::{self, Refusal};
+use crate::host::storage::{self, Refusal};
 use crate::state::learning::chapter_link;
 use crate::state::page::Page;
 use crate::state::run::open_run::{Extras, Role, Servers};

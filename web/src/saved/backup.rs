@@ -1,4 +1,4 @@
-//! The work in a backup beside the saved runs and the progress, which `json.rs` writes. `dom/stored_values.rs` says
+//! The work in a backup beside the saved runs and the progress, which `json.rs` writes. `host/stored_values.rs` says
 //! which values are work, and how two copies merge.
 //!
 //! The file has them in one field, which earlier releases ignore. A value has several copies if it has versions, or if
@@ -10,15 +10,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use js_sys::{Array, JSON, Object};
-use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::Sheet;
 
 use super::{ReadError, autosave, merge, raw_json};
-use crate::dom::storage::{self, Refusal};
-use crate::dom::stored_values::{self, Kind, Merge};
-use crate::dom::{js, versions};
+use crate::host::storage::{self, Refusal};
+use crate::host::stored_values::{self, Kind, Merge};
+use crate::host::versions;
 
 const FIELD: &str = "values";
 
@@ -72,17 +70,7 @@ impl Values {
             return Ok(Values::default());
         }
 
-        if !field.starts_with('{') {
-            return Err(ReadError::Values);
-        }
-
-        let object = JSON::parse(field).map_err(|_| ReadError::Values)?;
-        let mut values = BTreeMap::new();
-        for name in Object::keys(object.unchecked_ref::<Object>()).iter().filter_map(|name| name.as_string()) {
-            let copies = versions::texts_in(js::get(&object, &name)).ok_or(ReadError::Values)?;
-            values.insert(name, copies);
-        }
-
+        let values: BTreeMap<String, Vec<String>> = serde_json::from_str(field).map_err(|_| ReadError::Values)?;
         let count: usize = values.values().map(Vec::len).sum();
         if count > MAX_COPIES { Err(ReadError::Values) } else { Ok(Values(values)) }
     }
@@ -93,9 +81,7 @@ impl Values {
             return String::new();
         }
 
-        let list = |copies: &[String]| JsValue::from(copies.iter().map(JsValue::from).collect::<Array>());
-        let fields: Vec<(&str, JsValue)> = self.0.iter().map(|(name, copies)| (name.as_str(), list(copies))).collect();
-        let json = JSON::stringify(&js::object(&fields)).map(String::from).unwrap_or_default();
+        let json = serde_json::to_string(&self.0).unwrap_or_default();
         format!(",\n\"{FIELD}\": {json}")
     }
 

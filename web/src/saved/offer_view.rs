@@ -13,9 +13,10 @@ use super::autosave::{self, chapter_of};
 use super::text as texts;
 use crate::dom::events::on_window;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js};
+use crate::host;
+use crate::signal::SetIfNew as _;
 use crate::state::learning::course::Course;
 use crate::state::learning::{chapter_link, lesson_text};
 use crate::state::page::tasks::Task;
@@ -55,7 +56,7 @@ pub fn follow(page: Page) {
 
 /// Offers a visitor without a link to continue the last run.
 pub fn begin(page: Page) {
-    if browser::fragment().is_empty()
+    if host::fragment().is_empty()
         && let Some(link) = link_to_continue()
     {
         page.state::<Offers>().last_run.set(Some(link));

@@ -9,8 +9,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::{CheckedRuns, MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
-use crate::dom::browser;
-use crate::dom::storage::{self, Refusal};
+use crate::host::storage::{self, Refusal};
 use crate::state::page::Page;
 
 const SAVED_KEY: &str = "saved";
@@ -41,7 +40,7 @@ pub(super) fn recover(page: Page) -> Option<&'static str> {
 
     let mut message = None;
     for name in other_names {
-        let Some(text) = browser::stored(&name) else { continue };
+        let Some(text) = storage::stored(&name) else { continue };
         if !SavedRunList::is_list(&text) {
             message = Some(texts::UNREADABLE);
         } else if !move_runs(page, &name, &text, &own_name) {
@@ -54,12 +53,12 @@ pub(super) fn recover(page: Page) -> Option<&'static str> {
 /// Returns false if [`recover`] has nothing to move. It parses nothing, and so is fast enough for each keystroke.
 fn has_several_lists() -> bool {
     let spare_names = storage::names_of(SAVED_KEY).split_off(1);
-    browser::stored(SET_ASIDE_KEY).is_some() || spare_names.iter().any(|name| browser::stored(name).is_some())
+    storage::stored(SET_ASIDE_KEY).is_some() || spare_names.iter().any(|name| storage::stored(name).is_some())
 }
 
 /// Moves the runs of a stored text to another name, as far as they fit. Returns true if all did.
 fn move_runs(page: Page, from: &str, text: &str, to: &str) -> bool {
-    let mut list = parse(page, &browser::stored(to).unwrap_or_default());
+    let mut list = parse(page, &storage::stored(to).unwrap_or_default());
     let rest = list.take_over(parse(page, text));
     let rest_text = (!rest.runs.is_empty()).then(|| rest.stored_text());
     let list_text = list.stored_text();
@@ -70,7 +69,7 @@ fn move_runs(page: Page, from: &str, text: &str, to: &str) -> bool {
     // The runs leave their old place first, because a full storage has no room for a copy.
     let moved = storage::set(from, rest_text.as_deref()).and_then(|()| storage::set(to, Some(&list_text)));
     if moved.is_err() {
-        browser::store(from, text);
+        storage::store(from, text);
     }
     moved.is_ok() && rest.runs.is_empty()
 }

@@ -21,9 +21,10 @@ use crate::components::modal::Modal;
 use crate::dom::copy_and_save::file_url;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::SetIfNew as _;
-use crate::dom::storage::{self, Refusal};
-use crate::dom::{browser, scheduler, text_file};
+use crate::dom::text_file;
+use crate::host::storage::{self, Refusal};
+use crate::host::{self, scheduler};
+use crate::signal::SetIfNew as _;
 use crate::state::learning::progress::{self, Done};
 use crate::state::page::{Dialog, Page, use_page};
 use crate::state::place::activity::Layout;
@@ -365,7 +366,7 @@ fn SavedWorkStatus(state: DialogState) -> impl IntoView {
         let (index, run) = state.status.with(|status| status.undo.clone())?;
         let restore = move |_| {
             state.restore(index, run.clone());
-            browser::focus("kept-name");
+            host::focus("kept-name");
         };
         Some(view! {
             <button id="kept-undo" on:click=restore>
@@ -433,13 +434,13 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
 
     let rename = move |_| {
         state.renaming.set(Some(index));
-        browser::focus_soon("kept-rename");
+        host::focus_soon("kept-rename");
     };
 
     let to_copy = run.clone();
     let copy = move |_| {
         state.copy(&to_copy);
-        browser::focus_soon("kept-name");
+        host::focus_soon("kept-name");
     };
 
     let saved_at = time_of(&run);
@@ -483,7 +484,7 @@ fn DeleteButton(state: DialogState, run: SavedRun) -> impl IntoView {
     let name = t(texts::of(texts::DELETE, &run.name));
     let delete = move |_| {
         state.delete(run.clone());
-        browser::focus_soon("kept-undo");
+        host::focus_soon("kept-undo");
     };
 
     view! {
@@ -500,7 +501,7 @@ fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
 
     let submit = move || {
         state.rename(run.clone(), clean(&name.get_untracked()));
-        browser::focus_soon("kept-name");
+        host::focus_soon("kept-name");
     };
 
     let cancel_on_escape = move |event: KeyboardEvent| {

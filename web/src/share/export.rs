@@ -20,7 +20,7 @@ use super::{subject_view, text as texts};
 use crate::dom::copy_and_save::{CopyField, file_url, url_of};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
-use crate::dom::scheduler;
+use crate::host::scheduler;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::{LOOKAHEAD, Playback};
 use crate::state::sharing::link_base;

@@ -7,7 +7,7 @@ use raft_sim_explain::export::ShortfallCheck;
 use super::export::{Shortfall, TooLong};
 use super::text as texts;
 use crate::dom::flow::{Anew, When};
-use crate::dom::scheduler::{self, AWAITED_SLICE_MICROS, Job};
+use crate::host::scheduler::{self, AWAITED_SLICE_MICROS, Job};
 use crate::text::language::t;
 
 /// The number of moves between two looks at the clock.

@@ -13,12 +13,12 @@ use raft_sim_scenario::text::Text;
 
 use super::zoom::Zoom;
 use crate::dom::resize::watch_size;
-use crate::dom::scheduler;
-use crate::dom::signal::react;
 use crate::drawing::canvas::{Access, Canvas};
 use crate::drawing::geometry::scrub;
 use crate::drawing::spacetime::figure;
 use crate::drawing::{diagram_size, translated};
+use crate::host::scheduler;
+use crate::signal::react;
 use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;

@@ -12,6 +12,7 @@ use raft_sim_scenario::text::{Form, Text};
 use super::setting_text;
 use super::table::{Table, mirrored};
 use crate::dom::{browser, js};
+use crate::host::storage;
 
 /// The languages with their tags and their own names.
 pub const LANGUAGES: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体中文")];
@@ -184,7 +185,7 @@ pub fn forget_missing() {
 
 /// Changes the language. The existing texts of the page must then be written again.
 pub async fn choose(tag: &str) {
-    browser::store("language", tag);
+    storage::store("language", tag);
     forget_missing();
 
     let table = match tag {

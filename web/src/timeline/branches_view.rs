@@ -10,12 +10,12 @@ use raft_sim_scenario::{Scenario, text};
 use super::branches::{Node, tree};
 use crate::components::modal::DialogButton;
 use crate::components::popover::{PopoverButton, PopoverCard};
-use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::ForkIcon;
-use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::geometry::tenths;
+use crate::host;
+use crate::signal::WithSome as _;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Dialog, use_page};
 use crate::state::playback::{BranchEdit, Edit, Playback};
@@ -103,7 +103,7 @@ fn DeletionNotice(deleted: RwSignal<LastDeleted>) -> impl IntoView {
         if let Some(DeletedBranch { index, branch, .. }) = deleted.try_update(Option::take).flatten() {
             page.apply(Edit::Branch(BranchEdit::Restore(index, branch)));
         }
-        browser::enter(".pop");
+        host::focus_first_in(".pop");
     };
 
     view! {
@@ -176,7 +176,7 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
         let open = move |_| {
             page.popover.set(None);
             page.apply(Edit::TakeBranch(index));
-            browser::focus("play");
+            host::focus("play");
         };
         let (from, end) = (common::moment(start), common::moment(end));
         view! {
@@ -216,7 +216,7 @@ fn BranchButtons(index: usize, shown_name: String, deleted: RwSignal<LastDeleted
         let branch = page.read(|playback| playback.branches().get(index).cloned());
         page.apply(Edit::Branch(BranchEdit::Delete(index)));
         deleted.set(branch.map(|branch| DeletedBranch { index, branch, shown_name: shown_name.clone() }));
-        browser::focus_soon("branch-undo");
+        host::focus_soon("branch-undo");
     };
 
     view! {

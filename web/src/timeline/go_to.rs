@@ -15,10 +15,10 @@ use super::conditions::refusal;
 use super::text as texts;
 use super::transport::NextListedEventButton;
 use crate::components::popover::PopoverCard;
-use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, for_code};
 use crate::dom::flow::When;
+use crate::host;
 use crate::state::keymap::{self, Command};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Model, Page, use_page};
@@ -327,7 +327,7 @@ fn SearchStatus() -> impl IntoView {
     let cancel = move |_| {
         page.change(Playback::cancel_move);
         show_status(page, Find::Idle);
-        browser::focus("until");
+        host::focus("until");
     };
 
     view! {

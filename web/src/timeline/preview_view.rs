@@ -8,10 +8,10 @@ use raft_sim_picture::geometry::bounded;
 
 use super::preview::{self, Preview};
 use crate::dom::flow::Anew;
-use crate::dom::signal::WithSome as _;
 use crate::drawing::geometry::tenths;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
+use crate::signal::WithSome as _;
 use crate::state::page::use_page;
 use crate::text::common;
 use crate::text::language::{t, verbatim};

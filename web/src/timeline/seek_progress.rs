@@ -7,7 +7,7 @@ use raft_core::Time;
 use raft_sim_scenario::text;
 
 use crate::dom::flow::When;
-use crate::dom::signal::SetIfNew as _;
+use crate::signal::SetIfNew as _;
 use crate::state::page::{Page, use_page};
 use crate::text::common::length;
 use crate::text::language::t;

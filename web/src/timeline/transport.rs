@@ -7,9 +7,9 @@ use raft_sim_scenario::text;
 use super::scrubber::ScrubBar;
 use crate::components::mode_switch::ModeSwitch;
 use crate::components::place_link::BackToStoryLink;
-use crate::dom::browser;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::icons::{BackIcon, ForwardIcon, PauseIcon, PlayIcon};
+use crate::host;
 use crate::state::embed_options::{Control, Part};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
@@ -204,7 +204,7 @@ pub fn PlaygroundLink() -> impl IntoView {
     view! {
         <a
             class="button quiet open-full"
-            href=browser::here()
+            href=host::here()
             target="_blank"
             rel="noopener"
             aria-label=t("Open in the playground")

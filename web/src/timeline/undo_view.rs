@@ -9,7 +9,8 @@ use crate::dom::browser;
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::icons::UndoIcon;
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::host;
+use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::Command;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Travel;
@@ -65,7 +66,7 @@ pub fn UndoNotice() -> impl IntoView {
 
         let press = move |_| {
             page.command(command);
-            browser::focus("undo");
+            host::focus("undo");
         };
         Some(view! {
             <div class="undo-notice" role="status">

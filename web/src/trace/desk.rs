@@ -19,7 +19,8 @@ use raft_sim_traces::problems::Advice;
 use raft_sim_traces::{MOST_BYTES, Reading, Report, Sighting, TraceError};
 
 use super::{Walk, quote, text as texts};
-use crate::dom::{browser, scheduler, text_file};
+use crate::dom::text_file;
+use crate::host::{self, scheduler};
 use crate::state::page::Page;
 use crate::state::run::failed_run;
 use crate::state::run::open_run::{OpenRun, Servers};
@@ -197,7 +198,7 @@ impl TraceDesk {
         self.log_changed.set(());
 
         if self.peek(Walk::is_recording) == Some(true) {
-            if browser::reduced_motion() {
+            if host::reduced_motion() {
                 self.seek(|walk| Some(walk.len()));
             } else {
                 self.toggle_play();

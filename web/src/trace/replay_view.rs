@@ -11,13 +11,13 @@ use super::report_view::TitledSection;
 use super::{Said, Walk, text as texts};
 use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::Anew;
-use crate::dom::scheduler;
 use crate::dom::zoom::layout_rect;
 use crate::drawing::geometry::tenths;
 use crate::drawing::painter::point_in;
 use crate::drawing::spacetime::{Frame, window};
 use crate::drawing::still::WidePicture;
 use crate::drawing::translated;
+use crate::host::scheduler;
 use crate::text::language::t;
 
 /// The number of visible lines before the current position, and after it.

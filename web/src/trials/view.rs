@@ -17,7 +17,7 @@ use crate::components::slow_writes_link::SlowWritesLink;
 use crate::dom::dropdown::Dropdown;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
 use crate::state::page::{Page, use_page};
 use crate::state::workspace::side_panel::SETTINGS;
 use crate::text::language::t;
@@ -59,7 +59,7 @@ fn start(page: Page, trial: &'static Trial) {
     scheduler::soon(move || {
         page.go(start_route(page, trial));
         page.poster.set(page.embed_options.poster);
-        browser::focus_soon(HEADING);
+        host::focus_soon(HEADING);
     });
 }
 
@@ -67,7 +67,7 @@ fn start(page: Page, trial: &'static Trial) {
 fn start_route(page: Page, trial: &Trial) -> Route {
     let place = Place::Trial(trial.name.into());
     if page.is_embed
-        && let Ok(embedded) = Route::parse(&browser::fragment())
+        && let Ok(embedded) = Route::parse(&host::fragment())
         && (embedded.place == place || embedded.trial.as_deref() == Some(trial.name))
     {
         return embedded;
@@ -87,7 +87,7 @@ pub fn OpenTrial() -> impl IntoView {
 fn TrialCard(trial: &'static Trial) -> impl IntoView {
     let page = use_page();
     let close = move || {
-        browser::focus(&SETTINGS.tab());
+        host::focus(&SETTINGS.tab());
         scheduler::soon(move || close_trial(page));
     };
     let control = |control: &Control| view! { <TrialControl control=*control /> };

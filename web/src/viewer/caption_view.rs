@@ -14,7 +14,7 @@ use crate::components::sentence::Sentence;
 use crate::components::stop_view::{LatestEvents, StopWords};
 use crate::dom::direction::{directed, direction};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Reader;
 use crate::text::common;

@@ -4,7 +4,7 @@
 
 use leptos::prelude::*;
 
-use crate::dom::signal::react;
+use crate::signal::react;
 use crate::state::page::{PICTURE_SUMMARY, use_page};
 use crate::state::playback::{CoverPhase, Playback, StoryCommand};
 use crate::text::language::t;

@@ -14,7 +14,7 @@ use super::contents_view::read_story;
 use super::text as texts;
 use crate::components::stop_view::other_messages_label;
 use crate::dom::flow::Anew;
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::learning::quiz::Asked;
 use crate::state::learning::quiz_text;
 use crate::state::page::{Page, use_page};

@@ -13,10 +13,10 @@ use super::caption::Caption;
 use super::pointer_view::{PointerButton, selection};
 use super::story::position;
 use super::{session, stops};
-use crate::dom::browser;
 use crate::dom::events::{on_enter, select_all};
 use crate::dom::flow::When;
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::host;
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::language::{authored, t, verbatim};
@@ -62,7 +62,7 @@ impl CaptionState {
         self.caption.get_untracked().keep(page, &untrack(|| self.field_text()), pointer.as_ref());
         // A refused text stays as a draft, which keeps the field open.
         self.mode.set_if_new(Mode::Read);
-        browser::focus_soon("kept-caption");
+        host::focus_soon("kept-caption");
     }
 }
 
@@ -128,11 +128,11 @@ fn StopButtons(state: CaptionState) -> impl IntoView {
 
     let open_field = move |new_mode| {
         mode.set(new_mode);
-        browser::focus_soon("caption");
+        host::focus_soon("caption");
     };
     let remove = move |_| {
         caption.get_untracked().remove(page);
-        browser::focus_soon("story-strip");
+        host::focus_soon("story-strip");
     };
 
     // A solution has all steps of its exercise, so a given stop cannot change.
@@ -175,8 +175,8 @@ fn CaptionField(state: CaptionState) -> impl IntoView {
         set_draft(None);
         mode.set(Mode::Read);
         // Only one of these two exists afterwards.
-        browser::focus_soon("caption");
-        browser::focus_soon("kept-caption");
+        host::focus_soon("caption");
+        host::focus_soon("kept-caption");
     };
 
     let on_focus = move |event: FocusEvent| {

@@ -4,9 +4,10 @@ use leptos::prelude::*;
 use raft_sim_picture::geometry::{Rect, path};
 
 use crate::components::board::BoardState;
-use crate::dom::signal::react;
+use crate::dom::browser;
 use crate::dom::zoom::layout_rect;
-use crate::dom::{browser, scheduler};
+use crate::host::scheduler;
+use crate::signal::react;
 use crate::state::page::use_page;
 
 const CARD: &str = ".message-card";

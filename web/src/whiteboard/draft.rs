@@ -17,8 +17,9 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::session::{self, StoryStore};
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::browser;
+use crate::host::scheduler;
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::text::common;

@@ -14,10 +14,11 @@ use raft_sim_picture::marks::hue;
 use super::draft::{draft, edit, hides_answer, parse_number, set_start, with_row};
 use super::text as texts;
 use super::verdict_view::clashes;
+use crate::dom::browser;
 use crate::dom::events::select_all;
 use crate::dom::flow::Anew;
-use crate::dom::signal::SetIfNew as _;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
+use crate::signal::SetIfNew as _;
 use crate::state::page::{Page, use_page};
 use crate::text::language::{t, verbatim};
 
@@ -36,7 +37,7 @@ fn focus(page: Page, (row, index): SelectedEntry) {
     let log_length = untrack(|| with_row(page, row, |_, row| row.log.len()));
 
     let id = field_id((row, index.min(log_length + 1).max(first_index)));
-    if browser::by_id(&id).is_some() { browser::focus(&id) } else { scheduler::soon(move || browser::focus(&id)) }
+    if browser::by_id(&id).is_some() { host::focus(&id) } else { scheduler::soon(move || host::focus(&id)) }
 }
 
 /// Returns the commit index of a row, and subscribes to it: the typed one, or that which the start leads to.

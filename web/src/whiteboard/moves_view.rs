@@ -9,8 +9,8 @@ use raft_sim_scenario::{Action, Select, Which, Who};
 
 use super::text as texts;
 use crate::components::board::of_server;
-use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
+use crate::host;
 use crate::state::page::use_page;
 use crate::state::playback::Edit;
 use crate::state::selection::Selection;
@@ -55,7 +55,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
 
     let open_menu = move |_| {
         page.activate(Selection::Server(id));
-        browser::enter(".menu");
+        host::focus_first_in(".menu");
     };
     let menu_label = move || page.watch(|_| t(of_server("More moves", id)));
 

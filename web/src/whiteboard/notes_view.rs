@@ -8,9 +8,9 @@ use raft_sim_scenario::text::Text;
 use super::story::{self, steps_done};
 use super::{draft, sandbox, session};
 use crate::components::place_link::PlaceLink;
-use crate::dom::browser;
 use crate::dom::copy_and_save::save_file;
 use crate::dom::flow::Anew;
+use crate::host;
 use crate::state::page::{Page, use_page};
 use crate::state::story::mode::ByHand;
 use crate::text::language::t;
@@ -127,7 +127,7 @@ fn changed_picture_note(page: Page) -> impl IntoView {
         let step = flagged_stop.get()?;
         let confirm = move |_| {
             session::edit(page, |editor| editor.confirm_caption(step));
-            browser::focus("kept-caption");
+            host::focus("kept-caption");
         };
         Some(view! {
             <p class="board-note" role="status">

@@ -16,7 +16,7 @@ use super::{draft, session, text as texts};
 use crate::components::board::mark_deciding;
 use crate::components::message_card::MessageCard;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::WithSome as _;
+use crate::signal::WithSome as _;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::selection::Selection;

@@ -12,9 +12,10 @@ use super::story::{self, steps_done};
 use super::{draft, session};
 use crate::dom::events::on_window;
 use crate::dom::flow::Each;
-use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
+use crate::host::scheduler;
+use crate::signal::react;
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 

@@ -7,7 +7,7 @@ use raft_sim_scenario::text;
 
 use super::caption;
 use super::session::{self, Session, StoryStore};
-use crate::dom::signal::react;
+use crate::signal::react;
 use crate::state::page::{Page, Topic};
 use crate::state::place::activity::Layout;
 use crate::state::playback::Travel;

@@ -23,8 +23,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
 use super::{caption, sandbox, text as texts};
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::storage;
+use crate::host::storage;
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::{Dialog, Page};
 use crate::state::place::activity::{Layout, Sandbox};
 use crate::state::playback::{BranchEdit, Edit, Playback};

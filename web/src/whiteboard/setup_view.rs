@@ -16,12 +16,13 @@ use super::verdict_view::{LogsVerdict, UncheckedLogs};
 use super::{session, story, text as texts};
 use crate::components::board::of_server;
 use crate::components::reference_view::with_references;
+use crate::dom::browser;
 use crate::dom::events::select_all;
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::{Anew, Repeat, When};
-use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
+use crate::signal::react;
 use crate::state::learning::exam::WantsPaste;
 use crate::state::page::{Page, use_page};
 use crate::text::language::{t, verbatim};
@@ -111,7 +112,7 @@ fn TablePaste() -> impl IntoView {
                 if let Some(details) = browser::find("details:has(#logs-paste)") {
                     browser::set(&details, "open", "");
                 }
-                browser::focus("logs-paste");
+                host::focus("logs-paste");
             });
         }
     });

@@ -13,7 +13,7 @@ use raft_sim_scenario::Scenario;
 
 use super::caption::Caption;
 use super::{draft, session};
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::page::Page;
 use crate::state::playback::Playback;
 

@@ -6,7 +6,7 @@ use raft_sim_scenario::text;
 
 use super::session::{self, StoryStore};
 use super::{draft, stops};
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::Command;
 use crate::state::page::{Dialog, Page};
 use crate::state::playback::Playback;

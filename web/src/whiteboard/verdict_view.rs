@@ -17,8 +17,8 @@ use crate::components::modal::DialogButton;
 use crate::components::one_file::OneFile;
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::learning::exam::ChosenExam;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Dialog, Page, use_page};
@@ -80,7 +80,7 @@ pub(super) fn LogsVerdict() -> impl IntoView {
 
     let show = move |_| {
         is_hidden.set(false);
-        browser::focus("logs-answer");
+        host::focus("logs-answer");
     };
 
     view! {

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::{slow_writes_view, solution};
-use crate::dom::loading::split_points;
+use crate::host::loading::split_points;
 use crate::state::page::Page;
 
 split_points! {

@@ -13,8 +13,9 @@ use raft_sim_scenario::text::Text;
 
 use super::{Reply, card_of, first_question};
 use crate::dom::browser;
-use crate::dom::scheduler::Job;
 use crate::drawing::emphasis::Fact;
+use crate::host;
+use crate::host::scheduler::Job;
 use crate::state::page::Page;
 use crate::state::selection::Selection;
 
@@ -128,7 +129,7 @@ pub fn ask_about_speed(page: Page) {
 
 /// Moves the focus to the answer, which also scrolls its card there.
 pub(super) fn reveal() {
-    browser::focus_soon("why-answer");
+    host::focus_soon("why-answer");
 }
 
 /// Shows why writes are slow. That is about the cluster and not about a moment, so the run goes on.

@@ -14,7 +14,7 @@ use super::inquiry::ask_about_speed;
 use super::text as texts;
 use crate::components::built_in_only::ToolRefusal;
 use crate::dom::flow::{Anew, When};
-use crate::dom::scheduler::{self, Job};
+use crate::host::scheduler::{self, Job};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;

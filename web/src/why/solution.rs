@@ -13,7 +13,7 @@ use raft_sim_scenario::{Action, Scenario};
 
 use super::inquiry::{self, SEARCH, Solution, Why, asked, found_steps};
 use super::{Reply, text as texts};
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
 use crate::state::page::Page;
 use crate::state::playback::Playback;
 use crate::state::run::comparison::{SideRun, SideRuns};
@@ -33,7 +33,7 @@ pub fn start_search(page: Page) {
 
     set_solution(page, Solution::Searching);
     page.announcement.set(common::SEARCHING.into());
-    browser::focus_soon("why-stop");
+    host::focus_soon("why-stop");
 
     match search {
         Ok(mut search) => SEARCH.start(move || search_slice(page, &reply, &mut search)),
@@ -68,7 +68,7 @@ fn is_wanted(page: Page, reply: &Reply) -> bool {
 pub fn cancel_search(page: Page) {
     SEARCH.end();
     set_solution(page, Solution::Unasked);
-    browser::focus_soon("why-take");
+    host::focus_soon("why-take");
 }
 
 /// Continues the search, and returns true at its end.
@@ -102,7 +102,7 @@ fn offer_steps(page: Page, summary: Text, steps: Vec<Step>) {
 
     found_steps(page).replace(steps);
     set_solution(page, Solution::Steps { summary, instructions, done: 0, is_running: false });
-    browser::focus_soon("why-do");
+    host::focus_soon("why-do");
 }
 
 /// Executes the found steps one after another, from the moment of the answer.

@@ -14,12 +14,12 @@ use super::inquiry::{self, Solution, Why, asked, asked_about_speed};
 use super::{solution, text as texts};
 use crate::components::reference_view::section_tag;
 use crate::components::sentence::{Sentence, lead_while};
-use crate::dom::browser;
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::WithSome as _;
 use crate::drawing::emphasis::Fact;
+use crate::host;
+use crate::signal::WithSome as _;
 use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
@@ -154,7 +154,7 @@ fn QuestionChoice(reply: Memo<Option<Reply>>, subject: Subject) -> impl IntoView
             Some(MenuItem::AboutSpeed) => inquiry::show_speed(page),
             None => return,
         }
-        browser::focus_soon("why-question");
+        host::focus_soon("why-question");
     };
 
     let select = move || {

@@ -9,7 +9,8 @@ use raft_sim_suite::run::Played;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{Failure, has_live_program, replay, runs_in_page, state};
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js};
+use crate::host::scheduler;
 use crate::program::{script as editor, text as texts};
 use crate::state::page::{Notice, Page, Topic};
 use crate::text::common::NOT_LOADED;

@@ -13,7 +13,7 @@ use super::{TaskCard, text as texts};
 use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
-use crate::dom::scheduler;
+use crate::host::scheduler;
 use crate::share::embed_snippets::{Run, Theme};
 use crate::share::preview_view::{EmbedPreview, ExampleNotesLink};
 use crate::state::embed_options::STAGED_HEIGHT;

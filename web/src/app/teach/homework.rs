@@ -9,7 +9,7 @@ use super::{TaskCard, text as texts};
 use crate::components::modal::DialogButton;
 use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Labelled;
-use crate::dom::versions::StorageWarning;
+use crate::dom::version_cards::StorageWarning;
 use crate::library::Section;
 use crate::state::learning::homework::AssignedLevels;
 use crate::state::page::{Dialog, use_page};

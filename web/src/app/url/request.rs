@@ -7,7 +7,7 @@ use raft_sim_engine::share_link::route::Route;
 use super::refusal::Refusal;
 use crate::app::chunks::TOOLS;
 use crate::app::history::Arrival;
-use crate::dom::loading::{Chunk, Lazy};
+use crate::host::loading::{Chunk, Lazy};
 use crate::state::page::Page;
 use crate::state::run::open_run::{Extras, OpenRun};
 use crate::state::scenarios::{self, Shipped};

@@ -21,8 +21,6 @@ use super::refusal::Refusal;
 use super::request::{Kept, Obstacle, require_chunk, require_scenario, require_trial};
 use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
-use crate::dom::browser;
-use crate::program;
 use crate::state::page::{Model, Page, Topic};
 use crate::state::place::activity::{
     Activity, END, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_name,
@@ -36,6 +34,7 @@ use crate::state::scenarios;
 use crate::state::selection::Selection;
 use crate::state::workspace::side_panel;
 use crate::text::language::{authored, in_language};
+use crate::{host, program};
 
 /// The initial length of the branch that shows the fix for a scenario. A comparison starts with this part.
 const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
@@ -210,7 +209,7 @@ fn show_story(page: Page, route: Route, run: OpenRun) -> Result<(), Obstacle> {
     page.open_run(run, Time::ZERO, false);
 
     // The story's cover does the job of a poster, so there is none unless the embed asks for it.
-    if browser::query("poster").is_none() {
+    if host::query("poster").is_none() {
         page.poster.set(false);
     }
     page.show_linked_diagram(route.diagram);

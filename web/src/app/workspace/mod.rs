@@ -14,7 +14,7 @@ use super::main_area::MainArea;
 use super::side_column::SideColumn;
 use crate::cluster_view::menu::MENU;
 use crate::dom::browser;
-use crate::dom::signal::react;
+use crate::signal::react;
 use crate::state::page::{Page, use_page};
 use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::dom::browser;
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::learning::quiz::Halt;
 use crate::state::page::Page;
 use crate::state::workspace::Card;

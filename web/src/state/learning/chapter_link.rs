@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use super::course::Course;
 use super::open_lesson::OpenLesson;
 use super::progress::done;
-use crate::dom::{browser, storage};
+use crate::host::storage;
 use crate::state::page::Page;
 use crate::state::place::activity::COURSE_SECTION;
 
@@ -69,7 +69,7 @@ pub fn reread() -> Option<Route> {
 }
 
 fn stored_stop(name: &str) -> Option<Route> {
-    read_stop(&browser::stored(&storage_key(name))?)
+    read_stop(&storage::stored(&storage_key(name))?)
 }
 
 fn read_stop(url: &str) -> Option<Route> {

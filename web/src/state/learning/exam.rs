@@ -7,9 +7,9 @@
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, QuestionKind};
 
-use crate::dom::signal::SetIfNew as _;
-use crate::dom::versions::{self, Versions};
-use crate::dom::{browser, storage};
+use crate::host::storage;
+use crate::host::versions::{self, Versions};
+use crate::signal::SetIfNew as _;
 
 /// The name under which the browser stores the links of all exams.
 const EXAMS: &str = "exam";
@@ -40,7 +40,7 @@ pub struct ChosenExam {
 impl Default for ChosenExam {
     fn default() -> Self {
         let stored = Versions::new(EXAMS);
-        let own = browser::stored_in_tab(OPEN).filter(|link| stored.has(link));
+        let own = storage::stored_in_tab(OPEN).filter(|link| stored.has(link));
         let is_own = own.is_some();
         let link = own.or_else(|| stored.latest()).unwrap_or_default();
 
@@ -142,12 +142,12 @@ impl ChosenExam {
         } else {
             self.stored.add(&link);
         }
-        browser::store(DRAFT, &link);
+        storage::store(DRAFT, &link);
         self.show(new);
     }
 
     fn show(&self, new: Exam) {
-        browser::store_in_tab(OPEN, &new.link());
+        storage::store_in_tab(OPEN, &new.link());
         if self.exam.get_untracked() != new {
             // The way from the exam's dialog to the grading is now about this exam.
             self.graded.set(None);
@@ -175,7 +175,7 @@ impl ChosenExam {
     }
 
     fn is_draft(&self) -> bool {
-        browser::stored(DRAFT) == Some(self.exam.with_untracked(Exam::link))
+        storage::stored(DRAFT) == Some(self.exam.with_untracked(Exam::link))
     }
 }
 

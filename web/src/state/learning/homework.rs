@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::dom::storage::{self, Refusal, Value};
+use crate::host::storage::{self, Refusal, Value};
 
 /// The name under which the browser stores them, because grading follows days later.
 const STORED: &str = "homework";

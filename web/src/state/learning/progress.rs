@@ -7,7 +7,7 @@ use raft_sim_scenario::{Action, Scenario};
 use super::course::Course;
 use super::lesson_files;
 #[cfg(target_arch = "wasm32")]
-use crate::dom::storage;
+use crate::host::storage;
 use crate::state::scenarios;
 
 /// The actions that the user has tried.

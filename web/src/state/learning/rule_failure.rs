@@ -9,7 +9,7 @@ use raft_sim_explore::{Trial, Trials};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{Scenario, Trigger};
 
-use crate::dom::scheduler;
+use crate::host::scheduler;
 use crate::state::page::Page;
 
 /// The number of events between two checks of the clock.

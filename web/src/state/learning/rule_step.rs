@@ -3,7 +3,7 @@
 use raft_sim_engine::share_link::route::Place;
 
 use super::course::Course;
-use crate::dom::{browser, scheduler};
+use crate::host::{self, scheduler};
 use crate::state::page::Page;
 
 /// The id of the field for the first rule of an exercise.
@@ -16,5 +16,5 @@ const FOCUS_DELAY: u64 = 100;
 pub fn go(page: Page, step: usize) {
     let Some(chapter) = Course::rules().chapter(step).cloned() else { return };
     page.go(Place::Demo(chapter.scenario));
-    scheduler::later(FOCUS_DELAY, || browser::focus(FIELD));
+    scheduler::later(FOCUS_DELAY, || host::focus(FIELD));
 }

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::Page;
-use crate::dom::scheduler;
+use crate::host::scheduler;
 
 /// A modal dialog, which `app/dialogs.rs` shows while it is in `page.dialog`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -41,10 +41,10 @@ use super::selection::{Selection, Target};
 use super::workspace::Workspace;
 use super::workspace::layout::first_workspace;
 use super::workspace::popover::Popover;
-use crate::dom::browser;
-use crate::dom::signal::assert_unsealed;
 use crate::drawing::ClusterState;
 use crate::drawing::emphasis::Focus;
+use crate::host;
+use crate::signal::assert_unsealed;
 
 pub use dialog::Dialog;
 pub use event_list::{EventLine, EventList};
@@ -198,9 +198,9 @@ pub struct PageState {
 impl Page {
     /// Creates the page with the first scenario.
     pub fn new(hooks: Hooks) -> Page {
-        let is_embed = browser::is_embed();
-        let embed_options = if is_embed { EmbedOptions::read(browser::query) } else { EmbedOptions::WHOLE };
-        let model = Model { reduced_motion: browser::reduced_motion(), is_untouched: true, ..Model::default() };
+        let is_embed = host::is_embed();
+        let embed_options = if is_embed { EmbedOptions::read(host::query) } else { EmbedOptions::WHOLE };
+        let model = Model { reduced_motion: host::reduced_motion(), is_untouched: true, ..Model::default() };
         let activity = RwSignal::new(Activity::from(Sandbox::default()));
         let is_presenting = RwSignal::new(false);
 

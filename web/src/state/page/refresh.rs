@@ -2,7 +2,7 @@
 //! higher layer.
 
 use super::Page;
-use crate::dom::scheduler;
+use crate::host::scheduler;
 
 impl Page {
     /// Shows the current moment, and updates everything at once.

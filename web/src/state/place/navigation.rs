@@ -14,7 +14,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
-use crate::dom::signal::SetIfNew as _;
+use crate::signal::SetIfNew as _;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
 use crate::state::playback::{Edit, OpenStep, Playback};

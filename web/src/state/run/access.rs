@@ -15,8 +15,8 @@ use raft_sim_scenario::labels::Labels;
 
 use super::fixed_times::is_arranged;
 use super::open_run::OpenRun;
-use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js};
+use crate::signal::SetIfNew as _;
 use crate::state::embed_options::rows_fit;
 use crate::state::page::{Page, Roster};
 use crate::state::place::activity::Layout;

@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::{first_run, undo};
-use crate::dom::signal::SetIfNew as _;
+use crate::signal::SetIfNew as _;
 use crate::state::page::{Model, Page, Topic};
 use crate::state::place::activity::{Layout, RunKind};
 use crate::state::playback::{Applied, Cause, Edit};

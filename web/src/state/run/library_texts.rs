@@ -4,7 +4,7 @@
 //! loaded, the page fetches each scenario as a file. Code for links, embeds and lessons must therefore call
 //! [`loaded_text`] or `Page::shipped`: a direct call of [`scenarios::find`] would pull all texts into their download.
 
-use crate::dom::loading::{self, split_points};
+use crate::host::loading::{self, split_points};
 use crate::state::scenarios;
 
 split_points! {

@@ -10,7 +10,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::World;
 
-use crate::dom::scheduler;
+use crate::host::scheduler;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Model, Page};
 use crate::state::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback, SearchEnd, Seek};

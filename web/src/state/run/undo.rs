@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_core::Time;
 
-use crate::dom::signal::SetIfNew as _;
+use crate::signal::SetIfNew as _;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::{Applied, Edit, Travel};

@@ -10,8 +10,9 @@ use raft_sim_explain::inspect::Subject;
 use super::facts::Facts;
 use super::reveal::{Reasons, Reveal};
 use super::{Selection, paused_message};
-use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::browser;
+use crate::host::{self, scheduler};
+use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -104,7 +105,7 @@ impl Page {
 
         self.clear_selection();
         self.open_tab(INSPECT);
-        browser::focus_soon("pane");
+        host::focus_soon("pane");
     }
 
     /// Opens the card of the selection.

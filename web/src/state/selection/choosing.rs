@@ -15,8 +15,9 @@ use raft_sim_scenario::text::Text;
 
 use super::highlight::Highlight;
 use crate::dom::browser;
-use crate::dom::signal::SetIfNew as _;
 use crate::drawing::emphasis::{Fact, Focus};
+use crate::host;
+use crate::signal::SetIfNew as _;
 use crate::state::learning::quiz::Halt;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
@@ -73,10 +74,10 @@ impl Selection {
     /// Moves the keyboard focus to its control in the picture.
     pub fn focus(self) {
         match self {
-            Selection::Server(id) => browser::focus(&format!("server-{}", id.0)),
-            Selection::Message(id) => browser::focus(&format!("flight-{id}")),
-            Selection::StopMessage => browser::focus_soon("show-checks"),
-            Selection::Client(id) => browser::focus(&format!("client-{}", id.0)),
+            Selection::Server(id) => host::focus(&format!("server-{}", id.0)),
+            Selection::Message(id) => host::focus(&format!("flight-{id}")),
+            Selection::StopMessage => host::focus_soon("show-checks"),
+            Selection::Client(id) => host::focus(&format!("client-{}", id.0)),
             Selection::Entry(_) => {
                 if let Some(logs) = browser::find(".matrix[tabindex]") {
                     browser::focus_in_place(&logs);

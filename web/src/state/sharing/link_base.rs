@@ -10,8 +10,8 @@ use raft_sim_engine::share_link::route::Route;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::dom::signal::react;
-use crate::dom::{browser, storage};
+use crate::host::{self, storage};
+use crate::signal::react;
 use crate::text::common;
 
 /// The name under which the browser stores the public URL. An empty value means none.
@@ -25,7 +25,7 @@ const MAX_QUOTED: usize = 80;
 
 /// Returns the base of links, without query and fragment, and subscribes to it.
 pub fn get() -> String {
-    public_url().unwrap_or_else(browser::published)
+    public_url().unwrap_or_else(host::published)
 }
 
 /// Subscribes to the base, for a view whose components read it only once.
@@ -45,7 +45,7 @@ pub fn is_too_long(link: &str) -> bool {
 
 /// Returns true for a local page that is not inside another one.
 pub fn takes_public_url() -> bool {
-    browser::is_top() && !is_public(&browser::published())
+    host::is_top() && !is_public(&host::published())
 }
 
 /// Returns the URL that the user has entered, and subscribes to it.

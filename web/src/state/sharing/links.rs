@@ -9,7 +9,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
 
 use super::link_base;
-use crate::dom::browser;
+use crate::host;
 use crate::state::page::Page;
 use crate::state::place::activity::{Layout, stop_name};
 use crate::state::playback::Playback;
@@ -51,5 +51,5 @@ impl Page {
 pub fn link_to(run: &Arc<Scenario>, now: Time) -> String {
     let view = View { at: Some(now), ..View::default() };
     let route = Route { view, needs_program: run.programs.are_needed(), ..Place::Scenario(run.clone()).into() };
-    browser::published() + &route.to_string()
+    host::published() + &route.to_string()
 }

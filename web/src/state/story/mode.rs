@@ -22,7 +22,7 @@ use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
-use crate::dom::browser;
+use crate::host;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Layout, Sandbox};
 use crate::state::playback::{Edit, Playback};
@@ -182,11 +182,11 @@ impl Page {
             }
             _ if self.is_at_end_of_sandbox_story() => {
                 self.continue_story_in_auto();
-                !browser::reduced_motion()
+                !host::reduced_motion()
             }
             _ => {
                 self.open_copy_in_auto(*sandbox);
-                !browser::reduced_motion()
+                !host::reduced_motion()
             }
         };
 

@@ -13,8 +13,8 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Network, text};
 
-use crate::dom::browser;
-use crate::dom::signal::WithSome as _;
+use crate::host;
+use crate::signal::WithSome as _;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use crate::state::playback::{CoverPhase, OpenStep, StoryCommand, is_story};
@@ -46,11 +46,11 @@ impl Page {
         // At its beginning, a sequence diagram would be empty lines. An inline embed opens at a stop.
         let options = &self.embed_options;
         let is_empty_at_first = options.diagram == Some(DiagramKind::SpaceTime) && !options.is_inline && !options.exam;
-        let has_cover = !self.is_embed || options.poster || (is_empty_at_first && browser::query("poster").is_none());
+        let has_cover = !self.is_embed || options.poster || (is_empty_at_first && host::query("poster").is_none());
 
         self.reset_story_diagram();
         self.change(|playback| {
-            playback.open_in_viewer(position, !browser::reduced_motion());
+            playback.open_in_viewer(position, !host::reduced_motion());
             if has_cover {
                 playback.add_cover();
             }
@@ -73,7 +73,7 @@ impl Page {
         self.is_menu_open.set(false);
         self.set_selection(None);
         self.change(|playback| {
-            playback.set_animates(!browser::reduced_motion());
+            playback.set_animates(!host::reduced_motion());
             playback.turn(command)
         })
     }

@@ -12,7 +12,8 @@ use raft_sim_scenario::Scenario;
 use super::side_panel::first_tab;
 use super::{Diagram, DiagramKind, Fold, Workspace};
 use crate::dom::browser;
-use crate::dom::signal::SetIfNew as _;
+use crate::host::{self, storage};
+use crate::signal::SetIfNew as _;
 use crate::state::embed_options::{EmbedOptions, Part};
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -31,7 +32,7 @@ const PROJECTOR_ZOOM: f64 = 1.25;
 
 /// Returns the workspace at the start of a visit.
 pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
-    let fold = match browser::stored(PANEL_KEY).as_deref() {
+    let fold = match storage::stored(PANEL_KEY).as_deref() {
         _ if is_embed => Fold::Open,
         Some("open") => Fold::Open,
         Some(_) => Fold::Folded,
@@ -41,7 +42,7 @@ pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
     let kind = if is_embed {
         options.shows(Part::Time).then_some(DiagramKind::SpaceTime)
     } else {
-        let stored = browser::stored(DIAGRAM_KEY);
+        let stored = storage::stored(DIAGRAM_KEY);
         [DiagramKind::SpaceTime, DiagramKind::Roles]
             .into_iter()
             .find(|kind| stored.as_deref() == Some(stored_name(*kind)))
@@ -53,7 +54,7 @@ pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
         Some(_) => Diagram::IfRoom,
     };
 
-    let mut workspace = Workspace::new(browser::width(), browser::height(), fold, diagram);
+    let mut workspace = Workspace::new(host::width(), host::height(), fold, diagram);
     workspace.tab = first_tab(is_embed);
     workspace.diagram_kind = kind.unwrap_or(DiagramKind::SpaceTime);
     workspace
@@ -68,7 +69,7 @@ fn stored_name(kind: DiagramKind) -> &'static str {
 
 /// Stores that the user works with the tools, so that later visits load them at the start.
 fn remember_tools() {
-    browser::store(LAYOUT_KEY, Layout::Tools.name());
+    storage::store(LAYOUT_KEY, Layout::Tools.name());
 }
 
 impl Page {
@@ -134,15 +135,15 @@ impl Page {
         let is_projected = browser::root().get_attribute("data-theme").as_deref() == Some("projector");
         self.arrange(|workspace| {
             workspace.zoom = if is_projected { PROJECTOR_ZOOM } else { 1.0 };
-            workspace.width = browser::width();
-            workspace.height = browser::height();
+            workspace.width = host::width();
+            workspace.height = host::height();
         });
     }
 
     /// Opens or folds the side panel, now and at the next visit.
     pub fn toggle_side_panel(&self) {
         let opens = !self.workspace.get_untracked().is_panel_open();
-        browser::store(PANEL_KEY, if opens { "open" } else { "" });
+        storage::store(PANEL_KEY, if opens { "open" } else { "" });
         if opens { self.open_side_panel() } else { self.fold_side_panel() }
     }
 
@@ -156,7 +157,7 @@ impl Page {
         }
 
         let shows = is_behind_sheet || !workspace.shows(kind);
-        browser::store(DIAGRAM_KEY, if shows { stored_name(kind) } else { "" });
+        storage::store(DIAGRAM_KEY, if shows { stored_name(kind) } else { "" });
         self.arrange(|workspace| {
             workspace.diagram_kind = kind;
             workspace.set_diagram(shows);

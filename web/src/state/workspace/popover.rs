@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use crate::dom::browser;
+use crate::host;
 use crate::state::page::Page;
 
 /// The cards of the control bar.
@@ -48,6 +49,6 @@ pub fn close(page: Page, popover: Popover) {
     // The button can have been in another card, which this one has replaced.
     let buttons = [popover, Popover::More, Popover::Settings].map(Popover::button);
     if let Some(button) = buttons.into_iter().find(|id| browser::by_id(id).is_some()) {
-        browser::focus(button);
+        host::focus(button);
     }
 }

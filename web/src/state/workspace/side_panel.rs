@@ -3,8 +3,9 @@
 use leptos::prelude::*;
 
 use super::{Card, FIRST_TAB, Workspace};
-use crate::dom::signal::SetIfNew as _;
-use crate::dom::{browser, scheduler};
+use crate::dom::browser;
+use crate::host::{self, scheduler};
+use crate::signal::SetIfNew as _;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 
@@ -113,19 +114,19 @@ impl Page {
     pub fn show_violation(&self) {
         self.forget_card();
         self.arrange(|workspace| workspace.card = Some(Card::Violation));
-        browser::focus_soon("violation-card");
+        host::focus_soon("violation-card");
     }
 
     /// Closes that card, and moves the focus to the header's button that opens it again.
     pub fn close_violation(&self) {
         self.arrange(|workspace| workspace.close_card(Card::Violation));
-        browser::focus("open-violation");
+        host::focus("open-violation");
     }
 
     /// Returns to the first tab, and focuses it.
     pub fn show_first_tab(&self) {
         let tab = first_tab(self.is_embed);
         self.arrange(|workspace| workspace.tab = tab);
-        browser::focus(&tab.tab());
+        host::focus(&tab.tab());
     }
 }

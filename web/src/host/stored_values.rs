@@ -1,6 +1,6 @@
 //! The list of all values in the storage of the browser. The export and the import of `saved/backup.rs` follow it.
 //!
-//! Using a value that is not listed here writes an error to the console, which fails the browser test that does it.
+//! Using a value that is not listed here fails the test that does it, also in a browser.
 
 use self::Kind::{Local, Preference, Work};
 

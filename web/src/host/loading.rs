@@ -9,15 +9,15 @@
 
 use std::sync::OnceLock;
 
-use leptos::prelude::*;
-use leptos::wasm_bindgen::JsValue;
-use leptos::wasm_bindgen::closure::Closure;
-
-use super::flow::Anew;
-use super::{browser, js, scheduler};
+use super::current::downloads;
+pub use super::current::downloads::{
+    after_code, after_scenarios, load_chunk, load_scenario, report_refused_start, scenario_text,
+};
+use super::{of_document, scheduler};
+use crate::signal::*;
 
 /// A part of the code that loads on demand. `app/chunk_contents.rs` lists the tables of each.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Chunk {
     /// The lessons with their texts, exercises, and the course "Write Raft".
     Course,
@@ -39,7 +39,8 @@ pub enum Chunk {
 }
 
 impl Chunk {
-    fn name(self) -> &'static str {
+    /// Returns its name in the loader.
+    pub fn name(self) -> &'static str {
         match self {
             Chunk::Course => "course",
             Chunk::Game => "game",
@@ -72,14 +73,14 @@ macro_rules! split_points {
         $($name:ident: $signature:ty = $function:expr;)*
     }) => {
         split_points! { $(#[$about])* $vis static $lazy: $table in $chunk { $($name: $signature;)* } }
-        $crate::dom::loading::split_functions! { $lazy: $table { $($name = $function;)* } }
+        $crate::host::loading::split_functions! { $lazy: $table { $($name = $function;)* } }
     };
     ($(#[$about:meta])* $vis:vis static $lazy:ident: $table:ident in $chunk:ident {
         $($name:ident: $signature:ty;)*
     }) => {
         $(#[$about])*
-        $vis static $lazy: $crate::dom::loading::Lazy<$table> =
-            $crate::dom::loading::Lazy::new($crate::dom::loading::Chunk::$chunk);
+        $vis static $lazy: $crate::host::loading::Lazy<$table> =
+            $crate::host::loading::Lazy::new($crate::host::loading::Chunk::$chunk);
 
         pub(crate) struct $table {
             $($vis $name: $signature,)*
@@ -105,20 +106,25 @@ pub(crate) use split_functions;
 pub struct Lazy<T: 'static> {
     chunk: Chunk,
     table: OnceLock<&'static T>,
-    /// Wakes the views that wait for the table, even if the user gave up on their own download.
-    arrival: OnceLock<ArcTrigger>,
+}
+
+/// Wakes the effects and views that wait for a table, even if the user gave up on their own download.
+#[derive(Default)]
+struct Arrivals(ArcTrigger);
+
+pub(super) fn announce_arrival() {
+    of_document::<Arrivals>().0.notify();
 }
 
 impl<T: Sync> Lazy<T> {
     pub(crate) const fn new(chunk: Chunk) -> Self {
-        Lazy { chunk, table: OnceLock::new(), arrival: OnceLock::new() }
+        Lazy { chunk, table: OnceLock::new() }
     }
 
     /// Hands over the table when its chunk has arrived.
     pub(crate) fn provide(&self, table: &'static T) {
-        let is_new = self.table.set(table).is_ok();
-        if is_new && let Some(arrival) = self.arrival.get() {
-            arrival.notify();
+        if self.table.set(table).is_ok() {
+            announce_arrival();
         }
     }
 
@@ -129,13 +135,16 @@ impl<T: Sync> Lazy<T> {
 
     /// Returns the table if its chunk has arrived, and starts no download.
     pub fn get(&self) -> Option<&'static T> {
-        self.table.get().copied()
+        if downloads::has_arrived(self.chunk) { self.table.get().copied() } else { None }
     }
 
     /// Does the same as [`Lazy::get`], and runs the present effect or view again when the chunk arrives.
     pub fn track(&self) -> Option<&'static T> {
-        self.arrival.get_or_init(ArcTrigger::new).track();
-        self.get()
+        let table = self.get();
+        if table.is_none() {
+            of_document::<Arrivals>().0.track();
+        }
+        table
     }
 
     /// Calls a function with the table: at once if possible, and never if the user gives up on the download.
@@ -157,28 +166,22 @@ impl<T: Sync> Lazy<T> {
         true
     }
 
-    /// Starts the download if necessary, and returns a view that is empty until the chunk has arrived.
-    pub fn view(&'static self, view: impl Fn(&'static T) -> AnyView + 'static) -> AnyView {
+    /// Starts the download if necessary, and then calls a function whose effects last as long as the current owner.
+    pub fn follow(&'static self, start: impl Fn(&'static T) + 'static) {
         self.with(|_| ());
-        self.view_once_loaded(view)
+        react(move || {
+            if let Some(table) = self.track() {
+                untrack(|| start(table));
+            }
+        });
     }
 
     /// Downloads the chunk after the next picture. Nobody waits for it, so the user sees neither a wait nor a failure.
     pub fn prefetch(&self) {
-        let name = self.chunk.name();
+        let chunk = self.chunk;
         if self.get().is_none() {
-            scheduler::soon(move || scheduler::later(0, move || _ = call_loader("prefetch", &[name.into()])));
+            scheduler::soon(move || scheduler::later(0, move || downloads::prefetch(chunk)));
         }
-    }
-
-    /// Returns a view like [`Lazy::view`], but starts no download.
-    pub fn view_once_loaded(&'static self, view: impl Fn(&'static T) -> AnyView + 'static) -> AnyView {
-        if let Some(table) = self.get() {
-            return untrack(|| view(table));
-        }
-
-        let content = move || self.track().map(|table| untrack(|| view(table)));
-        view! { <Anew view=content /> }.into_any()
     }
 
     fn download(&'static self, purpose: Purpose, then: Box<dyn FnOnce(&'static T)>) {
@@ -188,57 +191,10 @@ impl<T: Sync> Lazy<T> {
 }
 
 /// The reason for the download of a chunk.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
     /// A run needs it, so the commands of an embedding page wait for it.
     OpenRun,
     /// A dialog, a panel or a command needs it.
     Other,
-}
-
-/// Loads a chunk, and then calls a function, unless the reader gives up.
-pub fn load_chunk(chunk: Chunk, purpose: Purpose, then: Box<dyn FnOnce()>) {
-    let method = match purpose {
-        Purpose::OpenRun => "codeToOpen",
-        Purpose::Other => "code",
-    };
-    call_loader(method, &[chunk.name().into(), callback(Box::new(|_| then()))]);
-}
-
-/// Loads a scenario of the library and its fix, and then calls a function, unless the reader gives up.
-pub fn load_scenario(name: &str, then: impl FnOnce() + 'static) {
-    call_loader("scenario", &[name.into(), callback(Box::new(|_| then()))]);
-}
-
-/// Returns the text of a scenario that was loaded as a file.
-pub fn scenario_text(name: &str) -> Option<String> {
-    call_loader("text", &[name.into()]).as_string()
-}
-
-/// Calls a function when no scenario is loading any more: with false if the reader has given up.
-pub fn after_scenarios(then: impl FnOnce(bool) + 'static) {
-    if cfg!(feature = "split") {
-        call_loader("afterScenarios", &[callback(Box::new(then))]);
-    } else {
-        then(true);
-    }
-}
-
-/// Calls a function when no download of [`Lazy::with`] is left: with false if the reader has given up.
-pub fn after_code(then: impl FnOnce(bool) + 'static) {
-    call_loader("afterCode", &[callback(Box::new(then))]);
-}
-
-/// Reports that the URL with which the page has started does not open. A release then goes to the version of its host,
-/// if that is another one.
-pub fn report_refused_start() {
-    call_loader("refusedStart", &[]);
-}
-
-fn call_loader(method: &str, arguments: &[JsValue]) -> JsValue {
-    js::call(&js::get(&browser::window(), "raftLoader"), method, arguments)
-}
-
-fn callback(run: Box<dyn FnOnce(bool)>) -> JsValue {
-    Closure::once_into_js(move |outcome: JsValue| run(outcome.is_truthy()))
 }

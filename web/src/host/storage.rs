@@ -5,7 +5,7 @@
 //! stays *pending*, and each later read tries to store it again.
 //!
 //! Two edits of a text cannot be merged, so `versions` keeps both. Where the last choice counts, work uses
-//! [`replace`], so that a backup has it even if the browser refuses, and a setting uses `browser::store`.
+//! [`replace`], so that a backup has it even if the browser refuses, and a setting uses [`store`].
 //!
 //! `stored_values` lists all values.
 //!
@@ -15,14 +15,21 @@
 
 use std::cell::{Cell, RefCell};
 
-use js_sys::Promise;
-use leptos::prelude::{ArcTrigger, Notify, Track};
-use leptos::reactive::graph::Observer;
-use leptos::web_sys::{Event, Storage};
-use wasm_bindgen_futures::JsFuture;
+use super::current::items;
+use super::{Event, is_embed, listen, of_document, stored_values};
+use crate::signal::*;
 
-use super::events::on_window;
-use super::{browser, js};
+/// The start of each key in the storage, which other pages of the same site share.
+const KEY_PREFIX: &str = "raft-playground.";
+
+/// One of the two storages of a browser.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Area {
+    /// That of all tabs, which lasts.
+    Shared,
+    /// That of one tab. It survives a reload, and the browser deletes it with the tab.
+    Tab,
+}
 
 /// The reason why the browser does not store a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -49,49 +56,89 @@ struct PendingChange {
     apply: Box<dyn Fn(&str) -> String>,
 }
 
-thread_local! {
-    static PENDING: RefCell<Vec<PendingChange>> = const { RefCell::new(Vec::new()) };
-    static HAS_ASKED_TO_PERSIST: Cell<bool> = const { Cell::new(false) };
+/// All that this tab knows beside the stored values.
+#[derive(Default)]
+struct Unstored {
+    pending: RefCell<Vec<PendingChange>>,
+    has_asked_to_persist: Cell<bool>,
     /// The views that read the storage directly, without a signal.
-    static READERS: ArcTrigger = ArcTrigger::new();
+    readers: ArcTrigger,
+}
+
+fn unstored() -> &'static Unstored {
+    of_document()
+}
+
+/// Returns the key of a value. An embed has no storage, whatever its iframe permits, because another site controls it.
+/// `boot.js` has the same guard.
+fn key_of(name: &str) -> Result<String, Refusal> {
+    if is_embed() {
+        return Err(Refusal::Forbidden);
+    }
+    if stored_values::find(name).is_none() {
+        items::report_mistake(&["host/stored_values.rs does not list the stored value ", name].concat());
+    }
+    Ok([KEY_PREFIX, name].concat())
+}
+
+fn may_store() -> bool {
+    !is_embed() && items::is_available()
+}
+
+/// Returns a value as it is stored, without the pending changes.
+pub fn stored(name: &str) -> Option<String> {
+    items::get(Area::Shared, &key_of(name).ok()?)
+}
+
+/// Stores a preference for the next visit. If the browser refuses, it is lost after this one.
+pub fn store(name: &str, value: &str) {
+    _ = set(name, Some(value));
+}
+
+/// Returns a value that this tab has noted.
+pub fn stored_in_tab(name: &str) -> Option<String> {
+    items::get(Area::Tab, &key_of(name).ok()?)
+}
+
+/// Notes a value for this tab alone.
+pub fn store_in_tab(name: &str, value: &str) {
+    _ = key_of(name).and_then(|key| items::set(Area::Tab, &key, Some(value)));
 }
 
 /// Returns a value. Its pending changes are applied to it, and stored if there is room now.
 pub fn read(name: &str) -> Value {
-    let mut text = browser::stored(name).unwrap_or_default();
+    let mut text = stored(name).unwrap_or_default();
+    let mut pending = unstored().pending.borrow_mut();
+    if pending.iter().all(|change| change.name != name) {
+        return Value { text, refusal: (!may_store()).then_some(Refusal::Forbidden) };
+    }
 
-    PENDING.with_borrow_mut(|pending| {
-        if pending.iter().all(|change| change.name != name) {
-            return Value { text, refusal: storage().err() };
-        }
+    for change in pending.iter().filter(|change| change.name == name) {
+        text = (change.apply)(&text);
+    }
 
-        for change in pending.iter().filter(|change| change.name == name) {
-            text = (change.apply)(&text);
-        }
-
-        let refusal = set(name, Some(&text)).err();
-        if refusal.is_none() {
-            pending.retain(|change| change.name != name);
-        }
-        Value { text, refusal }
-    })
+    let refusal = set(name, Some(&text)).err();
+    if refusal.is_none() {
+        pending.retain(|change| change.name != name);
+    }
+    Value { text, refusal }
 }
 
 /// Changes a value, and returns the result. While the browser refuses it, `change` runs again for each [`read`].
 /// The closure must not call this function or [`read`], because the pending changes are borrowed while it runs.
 pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
-    PENDING.with_borrow_mut(|pending| pending.push(PendingChange { name: name.to_owned(), apply: Box::new(change) }));
+    unstored().pending.borrow_mut().push(PendingChange { name: name.to_owned(), apply: Box::new(change) });
     read(name)
 }
 
 /// Replaces a value whose last choice counts, or removes it for `None`. A refused text stays pending, until this tab or
 /// another one chooses again.
 pub fn replace(name: &str, text: Option<&str>) -> Option<Refusal> {
-    PENDING.with_borrow_mut(|pending| pending.retain(|change| change.name != name));
+    unstored().pending.borrow_mut().retain(|change| change.name != name);
     let refusal = set(name, text).err()?;
 
     if let Some(new) = text.map(String::from) {
-        let old = browser::stored(name).unwrap_or_default();
+        let old = stored(name).unwrap_or_default();
         change(name, move |stored| if stored == old { new.clone() } else { stored.to_owned() });
     }
     Some(refusal)
@@ -100,22 +147,15 @@ pub fn replace(name: &str, text: Option<&str>) -> Option<Refusal> {
 /// Overwrites a value, or removes it for `None`. Unlike [`change`], it does not try again after a refusal, and the
 /// caller must have just read any value that the text is based on.
 pub fn set(name: &str, text: Option<&str>) -> Result<(), Refusal> {
-    let storage = storage()?;
-    let key = browser::storage_key(name);
-
-    let result = match text {
-        Some(text) => storage.set_item(&key, text),
-        None => storage.remove_item(&key),
-    };
-    result.map_err(|_| Refusal::Full)
+    items::set(Area::Shared, &key_of(name)?, text)
 }
 
 /// Returns the name under which this version reads and writes a value: the first one whose text it can read, or else
 /// the first free one.
 pub fn usable_name(name: &str, can_read: fn(&str) -> bool) -> String {
     let mut names = names_of(name);
-    let is_readable = |name: &String| browser::stored(name).is_some_and(|text| can_read(&text));
-    let is_free = |name: &String| browser::stored(name).is_none();
+    let is_readable = |name: &String| stored(name).is_some_and(|text| can_read(&text));
+    let is_free = |name: &String| stored(name).is_none();
 
     let readable = names.iter().position(is_readable);
     let index = readable.or_else(|| names.iter().position(is_free)).unwrap_or_default();
@@ -127,7 +167,7 @@ pub fn names_of(name: &str) -> Vec<String> {
     let mut names = vec![name.to_owned()];
     loop {
         let spare = format!("spare{}.{name}", names.len());
-        let is_free = browser::stored(&spare).is_none();
+        let is_free = stored(&spare).is_none();
         names.push(spare);
         if is_free {
             return names;
@@ -137,51 +177,38 @@ pub fn names_of(name: &str) -> Vec<String> {
 
 /// Calls a function whenever another tab may have changed a value, while the current owner exists.
 pub fn watch(on_change: impl Fn() + Copy + 'static) {
-    // A tab that is frozen or in the back/forward cache misses `storage`. It comes back with one of the other events.
-    for event in ["storage", "pageshow", "visibilitychange", "focus"] {
-        on_window(event, move |_| on_change());
-    }
+    listen(Event::StorageChanged, on_change);
 }
 
 /// Tells the callers of [`watch`] that this tab has changed their values behind their backs.
 pub fn announce_change() {
-    if let Ok(event) = Event::new("storage") {
-        _ = browser::window().dispatch_event(&event);
-    }
+    items::announce_change();
 }
 
-/// Returns the names of the values that are stored, or wait for that.
+/// Returns the names of the values that are stored, also by other releases, or that wait for it.
 pub fn names() -> Vec<String> {
-    let mut names = browser::stored_names();
-    PENDING.with_borrow(|pending| names.extend(pending.iter().map(|change| change.name.clone())));
+    let keys = if may_store() { items::keys() } else { Vec::new() };
+    let mut names: Vec<String> = keys.iter().filter_map(|key| key.strip_prefix(KEY_PREFIX).map(String::from)).collect();
+    names.extend(unstored().pending.borrow().iter().map(|change| change.name.clone()));
     names
 }
 
 /// Subscribes the current view, if there is one, to [`notify`].
 pub fn track() {
     // Outside a view, a debug build would warn.
-    if Observer::get().is_some() {
-        READERS.with(Track::track);
+    if is_observed() {
+        unstored().readers.track();
     }
 }
 
 /// Lets the subscribed views read their values again.
 pub fn notify() {
-    READERS.with(Notify::notify);
+    unstored().readers.notify();
 }
 
 /// Asks the browser not to evict the storage. It may ask the user in turn, so call this only for a deliberate save.
 pub fn ask_to_persist() {
-    if storage().is_err() || HAS_ASKED_TO_PERSIST.replace(true) {
-        return;
+    if may_store() && !unstored().has_asked_to_persist.replace(true) {
+        items::persist();
     }
-
-    let manager = js::get(&js::get(&browser::window(), "navigator"), "storage");
-    let answer = JsFuture::from(Promise::resolve(&js::call(&manager, "persist", &[])));
-    // The list of saved runs advises an export whatever the answer is, but a rejection must be handled.
-    leptos::task::spawn_local(async move { _ = answer.await });
-}
-
-fn storage() -> Result<Storage, Refusal> {
-    browser::storage().ok_or(Refusal::Forbidden)
 }

@@ -6,20 +6,13 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use js_sys::{Array, JSON};
-use leptos::prelude::*;
-use leptos::wasm_bindgen::{JsCast, JsValue};
-
-use super::flow::Anew;
-use super::signal::{SetIfNew as _, WithSome as _};
+use super::of_document;
 use super::storage::{self, Refusal};
-use super::{browser, storage_text as texts};
-use crate::text::language::t;
+use crate::signal::*;
 
-thread_local! {
-    /// The versions that the browser has refused, each with the name of its text. Only a backup can keep them.
-    static UNSTORED: RefCell<Vec<(&'static str, String)>> = const { RefCell::new(Vec::new()) };
-}
+/// The versions that the browser has refused, each with the name of its text. Only a backup can keep them.
+#[derive(Default)]
+struct Unstored(RefCell<Vec<(&'static str, String)>>);
 
 /// The versions of a text, as this tab knows them.
 #[derive(Clone, Copy)]
@@ -46,7 +39,7 @@ impl Versions {
 
     /// Returns the latest version.
     pub fn latest(self) -> Option<String> {
-        browser::stored(self.name)
+        storage::stored(self.name)
     }
 
     /// Returns true if a text is a stored version.
@@ -106,6 +99,24 @@ impl Versions {
         })
     }
 
+    /// Returns the versions that this tab does not edit, the latest first, and subscribes to them.
+    pub fn others(self) -> Vec<String> {
+        let is_other = |text: &&String| !text.trim().is_empty() && self.own.with(|own| own != *text);
+        self.all.with(|all| all.iter().filter(is_other).cloned().collect())
+    }
+
+    /// Returns the reason why the text of this tab is not stored, and subscribes to it.
+    pub fn refusal(self) -> Option<Refusal> {
+        self.refused.with_some(|(_, why)| Some(*why))
+    }
+
+    /// Reads the versions now and after each change by another tab, while the current owner exists.
+    pub fn follow_storage(self) {
+        let reload = move || self.all.set_if_new(self.all_stored());
+        reload();
+        storage::watch(reload);
+    }
+
     /// Stores `new` as the latest version instead of `old`, and drops the other versions that are blank.
     fn replace(self, old: &str, new: &str) {
         let mut all = self.all_stored();
@@ -121,16 +132,17 @@ impl Versions {
         if refusal.is_none() {
             self.own.set_if_new(new.to_owned());
         } else {
-            UNSTORED.with_borrow_mut(|all| all.insert(0, (self.name, new.to_owned())));
+            of_document::<Unstored>().0.borrow_mut().insert(0, (self.name, new.to_owned()));
         }
         self.refused.set_if_new(refusal.map(|why| (new.to_owned(), why)));
     }
 
     fn forget_unstored(self, text: &str) {
-        UNSTORED.with_borrow_mut(|all| all.retain(|(name, version)| *name != self.name || version != text));
+        of_document::<Unstored>().0.borrow_mut().retain(|(name, version)| *name != self.name || version != text);
     }
 
-    fn discard(self, old: &str) {
+    /// Deletes a version.
+    pub fn discard(self, old: &str) {
         // If the browser refuses, the card stays.
         let _ = self.store(self.all_stored().into_iter().filter(|text| text != old).collect());
 
@@ -155,13 +167,13 @@ impl Versions {
 
 /// Reads all versions of a text from the storage, the latest first.
 pub fn all_of(name: &str) -> Vec<String> {
-    let others = browser::stored(&others_key(name)).and_then(|json| read_texts(&json));
-    browser::stored(name).into_iter().chain(others.unwrap_or_default()).collect()
+    let others = storage::stored(&others_key(name)).and_then(|json| read_texts(&json));
+    storage::stored(name).into_iter().chain(others.unwrap_or_default()).collect()
 }
 
 /// Returns the versions that the browser has refused, the latest first, each with the name of its text.
 pub fn unstored() -> Vec<(&'static str, String)> {
-    UNSTORED.with_borrow(Clone::clone)
+    of_document::<Unstored>().0.borrow().clone()
 }
 
 /// Adds the versions of another browser behind the stored ones, or changes nothing.
@@ -177,10 +189,9 @@ pub fn join(name: &str, versions: &[String]) -> Result<(), Refusal> {
 }
 
 fn store_all(name: &str, all: &[String]) -> Result<(), Refusal> {
-    let others: Array = all.iter().skip(1).map(JsValue::from).collect();
-    let new_json = if all.len() > 1 { JSON::stringify(&others).ok().map(String::from) } else { None };
+    let new_json = if all.len() > 1 { serde_json::to_string(&all[1..]).ok() } else { None };
     let others_key = others_key(name);
-    let old_json = browser::stored(&others_key);
+    let old_json = storage::stored(&others_key);
 
     // If the second write fails, roll back the first.
     storage::set(&others_key, new_json.as_deref())?;
@@ -197,129 +208,5 @@ fn others_key(name: &str) -> String {
 
 /// Reads a JSON array of texts.
 fn read_texts(json: &str) -> Option<Vec<String>> {
-    texts_in(JSON::parse(json).ok()?)
-}
-
-/// Returns the items of an array of texts.
-pub fn texts_in(array: JsValue) -> Option<Vec<String>> {
-    array.dyn_into::<Array>().ok()?.iter().map(|item| item.as_string()).collect()
-}
-
-/// The cards with the other versions of a text, and the warning about a text that is not stored.
-#[component]
-pub fn VersionCards(
-    versions: Versions,
-    /// The sentence above the other versions.
-    about: &'static str,
-    /// The id of the element that edits the text.
-    field: &'static str,
-    /// Returns the text of this tab.
-    shown: impl Fn() -> String + 'static,
-    /// Replaces the text of this tab.
-    show: impl Fn(&str) + Copy + 'static,
-) -> impl IntoView {
-    let reload = move || versions.all.set_if_new(versions.all_stored());
-    reload();
-    storage::watch(reload);
-
-    let others = Memo::new(move |_| {
-        let is_other = |text: &&String| !text.trim().is_empty() && versions.own.with(|own| own != *text);
-        versions.all.with(|all| all.iter().filter(is_other).cloned().collect::<Vec<_>>())
-    });
-
-    let card = move || {
-        let others = others.get();
-        let shown = untrack(&shown);
-        let mut rows = others.iter().map(|text| {
-            let line = distinctive_line(text, &shown, &others).to_owned();
-            view! { <VersionRow versions text=text.clone() line field show /> }
-        });
-
-        // The latest of them is in view, and the older ones are folded.
-        let first = rows.next()?;
-        let older_count = rows.len();
-        let older = (older_count > 0).then(|| {
-            view! {
-                <details>
-                    <summary>{t(texts::older(older_count))}</summary>
-                    {rows.collect_view()}
-                </details>
-            }
-        });
-
-        Some(view! {
-            <div class="editor-card" role="status">
-                <p>{t(about)}</p>
-                {first}
-                {older}
-            </div>
-        })
-    };
-
-    view! {
-        <div class="versions">
-            <Anew view=card />
-            <StorageWarning refusal=move || versions.refused.with_some(|(_, why)| Some(*why)) />
-        </div>
-    }
-}
-
-/// A line of a version, with the buttons for this version.
-#[component]
-fn VersionRow(
-    versions: Versions,
-    text: String,
-    line: String,
-    field: &'static str,
-    show: impl Fn(&str) + 'static,
-) -> impl IntoView {
-    let restored = text.clone();
-    let restore = move |_| {
-        versions.add(&restored);
-        show(&restored);
-        browser::focus_soon(field);
-    };
-    let discard = move |_| {
-        versions.discard(&text);
-        browser::focus_soon(field);
-    };
-
-    view! {
-        <div class="with">
-            <code dir="ltr">{line}</code>
-            <button on:click=restore>{t(texts::RESTORE)}</button>
-            <button on:click=discard>{t(texts::DISCARD)}</button>
-        </div>
-    }
-}
-
-/// Returns the first line that only this version has, or else the first one that this tab does not show.
-fn distinctive_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
-    let shown: BTreeSet<&str> = shown.lines().collect();
-    let elsewhere: BTreeSet<&str> = all.iter().filter(|other| *other != text).flat_map(|other| other.lines()).collect();
-
-    // `false` sorts before `true`, and the first of equal lines wins.
-    let lines = text.lines().filter(|line| !line.trim().is_empty());
-    lines.min_by_key(|line| (shown.contains(line), elsewhere.contains(line))).unwrap_or_default()
-}
-
-/// The warning about work that the browser does not store. An embed has none: it rarely has a storage.
-#[component]
-pub fn StorageWarning(refusal: impl Fn() -> Option<Refusal> + Send + Sync + 'static) -> impl IntoView {
-    let is_embed = browser::root().has_attribute("data-embed");
-    let why = Memo::new(move |_| if is_embed { None } else { refusal() });
-
-    let card = |why| {
-        view! {
-            <p class="editor-card warm" role="alert">
-                {t(texts::refused(why))}
-            </p>
-        }
-    };
-
-    view! {
-        <div class="versions">
-            <Anew view=move || why.get().map(card) />
-        </div>
-    }
+    serde_json::from_str(json).ok()
 }

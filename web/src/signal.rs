@@ -1,11 +1,18 @@
-//! Small additions to the signals of Leptos, and a check of the views in lists.
+//! The signals of Leptos without its views, and small additions to them. The logic imports `crate::signal::*` where a
+//! view imports `leptos::prelude::*`.
 //!
 //! While the view for an item of a list is built, the run is *sealed*: a debug build panics if the view reads it
 //! outside an effect or a memo.
 
 use std::cell::Cell;
 
-use leptos::prelude::*;
+pub use reactive_graph::computed::Memo;
+use reactive_graph::effect::RenderEffect;
+use reactive_graph::graph::Observer;
+pub use reactive_graph::graph::untrack;
+pub use reactive_graph::owner::{LocalStorage, Owner, StoredValue, on_cleanup};
+pub use reactive_graph::prelude::*;
+pub use reactive_graph::signal::{ArcTrigger, RwSignal, Trigger};
 
 /// A signal that stays quiet if it gets the value that it has.
 pub trait SetIfNew<T> {
@@ -44,6 +51,11 @@ pub fn react(run: impl FnMut() + 'static) {
     erased(Box::new(run));
 }
 
+/// Returns true inside an effect, a memo or a view, which subscribe to the signals that they read.
+pub fn is_observed() -> bool {
+    Observer::get().is_some()
+}
+
 thread_local! {
     /// True while the fixed parts of an element of a list are built.
     static IS_SEALED: Cell<bool> = const { Cell::new(false) };
@@ -51,7 +63,7 @@ thread_local! {
 
 /// Calls a function that builds the view for an item of a list. The view stays as long as its item, so any other state
 /// that it copied would become outdated.
-pub(super) fn sealed<T>(build: impl FnOnce() -> T) -> T {
+pub fn sealed<T>(build: impl FnOnce() -> T) -> T {
     with_seal(true, build)
 }
 
@@ -69,7 +81,7 @@ fn with_seal<T>(is_sealed: bool, run: impl FnOnce() -> T) -> T {
 /// Panics in a debug build if the view for an item of a list reads the run outside an effect or a memo.
 pub fn assert_unsealed() {
     debug_assert!(
-        !IS_SEALED.get() || leptos::reactive::graph::Observer::get().is_some(),
+        !IS_SEALED.get() || is_observed(),
         "an element of a list shows only its item, and what it follows with an effect"
     );
 }

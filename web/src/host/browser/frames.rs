@@ -1,14 +1,13 @@
-//! All animation frames and timers of the page.
+//! The animation frames, the timers and the clock.
 
 use std::cell::{Cell, RefCell};
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::web_sys::Performance;
 
-use super::browser;
+use crate::dom::browser;
 
 type FrameCallback = Closure<dyn FnMut(f64)>;
 
@@ -63,67 +62,6 @@ pub fn later(milliseconds: u64, callback: impl FnOnce() + 'static) {
 /// Calls a function in the next animation frame, by which time the views have applied the current changes.
 pub fn soon(callback: impl FnOnce() + 'static) {
     leptos::prelude::request_animation_frame(callback);
-}
-
-/// Long work that continues in slices after each frame, so that the page always reacts. New work ends the old one.
-pub struct Job {
-    /// Counts the starts and ends. Only the work of the current generation continues.
-    generation: AtomicU32,
-}
-
-impl Job {
-    /// Creates a job without work.
-    pub const fn idle() -> Job {
-        Job { generation: AtomicU32::new(0) }
-    }
-
-    /// Calls `slice` after each frame until it returns true.
-    pub fn start(&'static self, slice: impl FnMut() -> bool + 'static) {
-        self.end();
-        self.advance(self.generation.load(Ordering::Relaxed), Box::new(slice));
-    }
-
-    /// Ends the work.
-    pub fn end(&self) {
-        self.generation.fetch_add(1, Ordering::Relaxed);
-    }
-
-    fn advance(&'static self, generation: u32, mut slice: Box<dyn FnMut() -> bool>) {
-        soon(move || {
-            if self.generation.load(Ordering::Relaxed) != generation {
-                return;
-            }
-
-            let is_done = slice();
-            if !is_done {
-                self.advance(generation, slice);
-            }
-        });
-    }
-}
-
-/// The share of a frame that [`work`] may use.
-const SLICE_MICROS: u64 = 6_000;
-
-/// The time between two frames for work that the user waits for, while nothing else moves.
-pub const AWAITED_SLICE_MICROS: u64 = 40_000;
-
-/// Repeats a piece of work until its result is final, or until the share of the frame is used up. Returns the last
-/// result.
-pub fn work<T>(mut piece: impl FnMut() -> T, is_unfinished: impl Fn(&T) -> bool) -> T {
-    let mut has_time = time(SLICE_MICROS);
-    loop {
-        let result = piece();
-        if !is_unfinished(&result) || !has_time() {
-            return result;
-        }
-    }
-}
-
-/// Returns a function that is true until this many real microseconds have passed.
-pub fn time(micros: u64) -> impl FnMut() -> bool {
-    let until = clock() + micros;
-    move || clock() < until
 }
 
 /// Returns the time since the page was opened, in microseconds.
