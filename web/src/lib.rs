@@ -76,6 +76,9 @@
 //! - The page also works in a sandboxed iframe and with the policy `default-src 'none'`, where storage, clipboard,
 //!   history, workers and requests to other sites are forbidden.
 
+// Only the views call some of the logic, so the build for WebAssembly finds the unused code.
+#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_macros))]
+
 pub mod host;
 pub mod signal;
 pub mod dom;
@@ -117,5 +120,4 @@ pub mod trace;
 pub mod whiteboard;
 pub mod exam;
 
-#[cfg(target_arch = "wasm32")]
 pub mod app;

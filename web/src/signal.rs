@@ -10,7 +10,7 @@ pub use reactive_graph::computed::Memo;
 use reactive_graph::effect::RenderEffect;
 use reactive_graph::graph::Observer;
 pub use reactive_graph::graph::untrack;
-pub use reactive_graph::owner::{LocalStorage, Owner, StoredValue, on_cleanup};
+pub use reactive_graph::owner::{LocalStorage, Owner, StoredValue, expect_context, on_cleanup};
 pub use reactive_graph::prelude::*;
 pub use reactive_graph::signal::{ArcTrigger, RwSignal, Trigger};
 

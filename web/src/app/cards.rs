@@ -8,8 +8,10 @@ use raft_core::ServerId;
 use raft_sim_explain::inspect::Subject;
 
 use super::chunks::DETAILS;
+use super::view_chunks::DETAIL_VIEWS;
 use crate::cluster_view::menu::MENU;
 use crate::components::message_card::SelectedMessage;
+use crate::components::panel::Panel;
 use crate::dom::flow::Anew;
 use crate::inspector::clients_view::ClientCard;
 use crate::inspector::cluster_card::ClusterFacts;
@@ -25,7 +27,8 @@ use crate::state::page::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::selection::Selection;
 use crate::state::selection::reveal::Reasons;
-use crate::state::workspace::side_panel::{INSPECT, Panel, scroll_to_top};
+use crate::state::workspace::INSPECT;
+use crate::state::workspace::side_panel::scroll_to_top;
 use crate::text::language::t;
 use crate::why::view::CardQuestions;
 
@@ -44,7 +47,7 @@ fn ClusterCard() -> impl IntoView {
     view! {
         <div class="inspect cluster-card">
             <p class="inspect-hint">{t("Click a server, an entry, a message or a client.")}</p>
-            {DETAILS.view_once_loaded(|details| (details.card)(None))}
+            {DETAIL_VIEWS.view_once_loaded(|details| (details.card)(None))}
         </div>
     }
 }
@@ -86,9 +89,9 @@ fn card_of(page: Page, selection: Selection, in_panel: bool) -> AnyView {
         Selection::Server(id) if page.reveal().reasons != Reasons::Never => {
             place(view! { <ServerCard id /> }.into_any())
         }
-        _ if in_panel => place(DETAILS.view(move |details| (details.card)(Some(selection)))),
+        _ if in_panel => place(DETAIL_VIEWS.view(move |details| (details.card)(Some(selection)))),
         // The place waits for the download too: while empty, it would hide the caption and have no close button.
-        _ => DETAILS.view(move |details| place((details.card)(Some(selection)))),
+        _ => DETAIL_VIEWS.view(move |details| place((details.card)(Some(selection)))),
     }
 }
 
@@ -133,7 +136,7 @@ fn ServerCard(id: ServerId) -> impl IntoView {
 
     view! {
         <CardFrame name=id detail actions>
-            {DETAILS.view(move |details| (details.card)(Some(Selection::Server(id))))}
+            {DETAIL_VIEWS.view(move |details| (details.card)(Some(Selection::Server(id))))}
         </CardFrame>
     }
 }

@@ -7,11 +7,10 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::KeyboardEvent;
 
-use super::key_settings;
+use super::keys;
 use super::window_events::TEXT_FIELDS;
 use crate::dom::browser;
 use crate::dom::events::{intercept, swallow};
-use crate::saved::offer_view;
 use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::{self, Command};
 use crate::state::page::Page;
@@ -67,7 +66,6 @@ fn handle_key(page: Page, event: &KeyboardEvent) {
         && let Some(command @ (Command::NextSection | Command::PreviousSection)) = keymap::command(&event.key(), false)
     {
         swallow(event);
-        offer_view::follow(page);
         // The browser reports a closed dialog only with the next frame.
         page.dialog.set_if_new(None);
         page.command(command);
@@ -78,7 +76,7 @@ fn asks_for_blank_screen(page: Page, event: &KeyboardEvent) -> bool {
     let pressed = event.key();
     let is_presenting = page.layout.get_untracked() == Layout::Present && !page.is_embed;
     let is_typing = browser::target(event).is_some_and(|target| browser::closest(&target, TEXT_FIELDS).is_some());
-    is_presenting && ["b", "B", "."].contains(&pressed.as_str()) && !is_typing && !key_settings::is_off(page, &pressed)
+    is_presenting && ["b", "B", "."].contains(&pressed.as_str()) && !is_typing && !keys::is_off(page, &pressed)
 }
 
 /// Shows the page again. Returns false if the screen was not blank.

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::chunks::TOOLS;
+use super::view_chunks::TOOL_VIEWS;
 use crate::components::load_charts::LoadCharts;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::When;
@@ -35,7 +35,7 @@ pub fn EmbedDashboard() -> impl IntoView {
         <section class="dashboard" aria-label=t("Settings") tabindex="0">
             <div class="dashboard-content" node_ref=content>
                 // A trial has opened with the tools.
-                <When holds=move || page.trial().is_some()>{TOOLS.view(|tools| (tools.open_trial)())}</When>
+                <When holds=move || page.trial().is_some()>{TOOL_VIEWS.view(|tools| (tools.open_trial)())}</When>
                 <When holds=has_charts>
                     <When holds=move || !page.watch(Playback::has_load_series)>
                         <p class="no-charts">{t("The charts appear once the cluster is under load.")}</p>

@@ -10,36 +10,17 @@
 
 use std::sync::Arc;
 
-use js_sys::Array;
-use leptos::prelude::*;
-use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::hasher::Digest;
+use raft_sim_scenario::value::Value;
 use raft_sim_scenario::{Scenario, format, parse};
 
-use crate::dom::{browser, js};
+use crate::host;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::run::open_run::{Extras, Role, Servers};
-
-fn state() -> JsValue {
-    js::get(&js::get(&browser::window(), "history"), "state")
-}
-
-/// Returns true if this tab has written the current entry, also before a reload. A typed or clicked URL has no state.
-fn is_own_entry() -> bool {
-    text_in(&state()).is_some()
-}
-
-/// Returns the text that was too large for the URL.
-pub fn stored_text() -> Option<String> {
-    text_in(&state()).filter(|text| !text.is_empty())
-}
-
-fn text_in(state: &JsValue) -> Option<String> {
-    if state.is_object() { js::get(state, "text").as_string() } else { state.as_string() }
-}
 
 /// Returns the extras of the open run, as far as they belong into the entry.
 fn extras_to_store(page: Page) -> Extras {
@@ -61,50 +42,69 @@ pub fn digest(Extras { name, branches, servers, role }: &Extras) -> u64 {
 }
 
 /// Returns the state for the open run. `text` is the part that its URL leaves out.
-pub fn of(page: Page, text: String) -> JsValue {
+pub fn of(page: Page, text: String) -> String {
     let stored = |branch: &Branch| {
-        js::object(&[
-            ("name", branch.name.as_str().into()),
-            ("from", (branch.from.0 as f64).into()),
-            ("end", (branch.end.0 as f64).into()),
-            ("text", format(&branch.scenario).into()),
-        ])
+        let (name, text) = (json_string(&branch.name), json_string(&format(&branch.scenario)));
+        format!(r#"{{"name": {name}, "from": {}, "end": {}, "text": {text}}}"#, branch.from.0, branch.end.0)
     };
 
     let Extras { name, branches, servers, role } = extras_to_store(page);
-    js::object(&[
-        ("text", text.into()),
-        ("name", name.into()),
-        ("branches", branches.iter().map(stored).collect::<Array>().into()),
-        ("servers", servers.stored_name().into()),
-        ("role", role.stored_name().into()),
-        ("exercise", role.exercise().map(|exercise| format(exercise)).into()),
-    ])
+    let branches = branches.iter().map(stored).collect::<Vec<_>>().join(", ");
+    let exercise = role.exercise().map(|exercise| format(exercise)).unwrap_or_default();
+    let [text, name, servers, role, exercise] =
+        [&text, &name, servers.stored_name(), role.stored_name(), &exercise].map(json_string);
+    format!(
+        r#"{{"text": {text}, "name": {name}, "branches": [{branches}], "servers": {servers}, "role": {role}, "exercise": {exercise}}}"#
+    )
+}
+
+fn json_string(text: &str) -> String {
+    let mut json = String::from('"');
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => json.extend(['\\', c]),
+            '\0'..' ' => json += &format!("\\u{:04x}", u32::from(c)),
+            _ => json.push(c),
+        }
+    }
+    json + "\""
+}
+
+/// Returns the text that was too large for the URL.
+pub fn stored_text() -> Option<String> {
+    let json = host::entry_state()?;
+    let state = Value::read(&json).ok()?;
+    text_of(state.field("text").unwrap_or(&state)).filter(|text| !text.is_empty()).map(String::from)
 }
 
 /// Returns the extras in the current entry; `None` if this tab has not written it.
 pub fn stored_extras() -> Option<Extras> {
-    let state = state();
-    if !state.is_object() {
-        return is_own_entry().then(Extras::default);
+    let json = host::entry_state()?;
+    let state = Value::read(&json).ok()?;
+    if text_of(&state).is_some() {
+        return Some(Extras::default());
     }
 
-    let text = |name| js::get(&state, name).as_string().unwrap_or_default();
-    let branches = js::get(&state, "branches").dyn_into::<Array>().ok()?;
+    let text = |name| state.field(name).and_then(text_of).unwrap_or_default();
+    let Value::List(branches) = state.field("branches")? else { return None };
     Some(Extras {
-        name: text("name"),
-        branches: branches.iter().filter_map(|stored| read_branch(&stored)).collect(),
-        servers: Servers::of_stored(&text("servers")),
-        role: Role::of_stored(&text("role"), read_scenario(&state, "exercise")),
+        name: text("name").into(),
+        branches: branches.iter().filter_map(read_branch).collect(),
+        servers: Servers::of_stored(text("servers")),
+        role: Role::of_stored(text("role"), read_scenario(&state, "exercise")),
     })
 }
 
-fn read_branch(stored: &JsValue) -> Option<Branch> {
-    let time = |name| Time(js::number(stored, name) as u64);
-    let name = js::get(stored, "name").as_string()?;
-    Some(Branch { scenario: read_scenario(stored, "text")?, from: time("from"), end: time("end"), name })
+fn read_branch(stored: &Value<'_>) -> Option<Branch> {
+    let time = |name| stored.field(name).and_then(Value::count).map(Time);
+    let name = text_of(stored.field("name")?)?.into();
+    Some(Branch { scenario: read_scenario(stored, "text")?, from: time("from")?, end: time("end")?, name })
 }
 
-fn read_scenario(stored: &JsValue, field: &str) -> Option<Arc<Scenario>> {
-    Some(parse(&js::get(stored, field).as_string()?).ok()?.scenario.into())
+fn read_scenario(stored: &Value<'_>, field: &str) -> Option<Arc<Scenario>> {
+    Some(parse(text_of(stored.field(field)?)?).ok()?.scenario.into())
+}
+
+fn text_of<'a>(value: &'a Value<'_>) -> Option<&'a str> {
+    if let Value::Text(text) = value { Some(text) } else { None }
 }

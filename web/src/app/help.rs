@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 
-use super::key_settings::ShortcutSwitch;
 use super::preferences::Preferences;
-use super::presentation::PresentationButtons;
+use super::presentation_view::PresentationButtons;
+use super::shortcut_switch::ShortcutSwitch;
 use crate::about_simulation::text as about_simulation_text;
 use crate::components::modal::{DialogButton, Modal};
 use crate::dom::browser;

@@ -8,16 +8,13 @@
 
 use std::cell::{Cell, RefCell};
 
-use leptos::prelude::*;
-use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::entry_state;
 use super::screen_route::{self, Occasion, dialog_of};
-use crate::dom::{browser, js};
-use crate::host::{self, scheduler};
-use crate::signal::react;
+use crate::host::{self, WriteMode, scheduler};
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
@@ -39,13 +36,6 @@ pub enum Arrival {
     Url,
     /// By an action on the page, which the URL has to follow.
     Action,
-}
-
-/// The effect of a write on the browser's history.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum WriteMode {
-    Push,
-    Replace,
 }
 
 /// The current entry of the browser's history.
@@ -125,7 +115,7 @@ pub fn follow(page: Page) {
         if !history(page).is_opening.get() {
             untrack(|| update(page));
             // After the new entry, so that the last one keeps its title.
-            browser::document().set_title(&title);
+            host::set_title(&title);
         }
     });
 }
@@ -311,8 +301,7 @@ fn update_later(page: Page, milliseconds: u64) {
 }
 
 fn write(page: Page, route: Route, mode: WriteMode) {
-    let href = browser::window().location().href().unwrap_or_default();
-    let base = href.split('#').next().unwrap_or_default();
+    let base = host::url_without_fragment();
     let (fragment, stored) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(base.len()));
 
     let extras = entry_state::extras_digest(page);
@@ -320,9 +309,8 @@ fn write(page: Page, route: Route, mode: WriteMode) {
 
     // An iframe shares the history of its host, and must not add entries to it.
     let pushes = mode == WriteMode::Push && is_other_run && host::is_top();
-    let arguments = js_sys::Array::of3(&entry_state::of(page, stored), &"".into(), &[base, &fragment].concat().into());
-    let method = js::function(&browser_history(), if pushes { "pushState" } else { "replaceState" });
-    let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
+    let mode = if pushes { WriteMode::Push } else { WriteMode::Replace };
+    let is_refused = !host::write_entry(mode, &(base + &fragment), &entry_state::of(page, stored));
 
     // A rate limit passes, but a sandboxed iframe may refuse forever, so only a top-level page retries.
     if is_refused && host::is_top() {
@@ -377,13 +365,9 @@ fn keep_run(page: Page) {
 const URL_OUTDATED: &str = "data-url-behind";
 
 fn set_url_outdated(is_outdated: bool) {
-    browser::set_or_remove(&browser::root(), URL_OUTDATED, is_outdated.then_some(""));
+    host::mark(URL_OUTDATED, is_outdated.then_some(""));
 }
 
 fn is_url_outdated() -> bool {
-    browser::root().has_attribute(URL_OUTDATED)
-}
-
-fn browser_history() -> JsValue {
-    js::get(&browser::window(), "history")
+    host::marked(URL_OUTDATED).is_some()
 }

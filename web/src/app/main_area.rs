@@ -7,15 +7,15 @@ use raft_sim_engine::share_link::route::Place;
 use raft_sim_picture::Arrangement;
 use raft_sim_scenario::Protocol;
 
-use super::chunks::{DETAILS, DIAGRAMS, TOOLS};
 use super::text as texts;
+use super::view_chunks::{DETAIL_VIEWS, DIAGRAMS, TOOL_VIEWS};
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::cluster_view::log_tools::LogTools;
 use crate::cluster_view::view::{ClusterPicture, Poster};
 use crate::dom::flow::{Anew, When};
 use crate::embed::embedded_page;
 use crate::event_list::caption_view::{CaptionLine, NoteBeforeHalt};
-use crate::event_list::live_region::PictureSummary;
+use crate::event_list::summary_view::PictureSummary;
 use crate::exercise::quiz_view::QuizCard;
 use crate::exercise::rule_view::RuleTaskCard;
 use crate::exercise::view::ExerciseCard;
@@ -133,8 +133,8 @@ pub fn EmbedNotes() -> impl IntoView {
 pub fn ToolResults() -> impl IntoView {
     let page = use_page();
     view! {
-        <When holds=move || first_difference::is_known(page)>{TOOLS.view(|tools| (tools.first_difference)())}</When>
-        <When holds=move || page.highlight.with(Option::is_some)>{TOOLS.view(|tools| (tools.highlight_panel)())}</When>
+        <When holds=move || first_difference::is_known(page)>{TOOL_VIEWS.view(|tools| (tools.first_difference)())}</When>
+        <When holds=move || page.highlight.with(Option::is_some)>{TOOL_VIEWS.view(|tools| (tools.highlight_panel)())}</When>
     }
 }
 
@@ -153,7 +153,7 @@ pub fn StartWarning() -> impl IntoView {
         !scenario.starts.is_empty() && !is_shipped && !page.embed_options.exam
     };
 
-    view! { <When holds=has_own_start>{DETAILS.view(|details| (details.impossible_start)())}</When> }
+    view! { <When holds=has_own_start>{DETAIL_VIEWS.view(|details| (details.impossible_start)())}</When> }
 }
 
 /// The strip of an embed with its caption, or with the reason why its run waits. An exam hides the reason, which can

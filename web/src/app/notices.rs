@@ -9,7 +9,8 @@ use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
 use crate::saved::offer_view::UpdateNotice;
 use crate::state::page::{Notice, use_page};
-use crate::text::language::{self, t};
+use crate::text::language::t;
+use crate::text::language_choice;
 use crate::timeline::seek_progress::SeekProgress;
 use crate::timeline::undo_view::UndoNotice;
 
@@ -25,7 +26,7 @@ pub fn Notices() -> impl IntoView {
             <VariantNotice />
             <SeekProgress />
             <UndoNotice />
-            {language::missing().map(|_| view! { <LanguageNotice /> })}
+            {language_choice::missing().map(|_| view! { <LanguageNotice /> })}
             <p class="unseen" role="status" aria-live="polite">
                 {move || t(page.announcement.get())}
             </p>

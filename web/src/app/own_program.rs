@@ -13,7 +13,6 @@ mod servers;
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Pair;
 use raft_sim_explain::narration::line;
@@ -24,10 +23,10 @@ use raft_sim_suite::recording;
 use self::requests::{play, watch_files};
 use super::screen_route::{self, Occasion};
 use super::url;
-use crate::dom::browser;
 use crate::host::{self, scheduler};
-use crate::program::{script as editor, stored, text as texts};
+use crate::program::{session as editor, stored, text as texts};
 use crate::rules::text::first_difference;
+use crate::signal::*;
 use crate::state::learning::quiz::Halt;
 use crate::state::page::Page;
 use crate::state::playback::{Edit, LOOKAHEAD, Playback, for_program};
@@ -46,8 +45,8 @@ const POLL_MILLIS: u64 = 20;
 /// The state of the user's program.
 #[derive(Default)]
 struct OwnProgram {
-    /// The key that authorizes requests to `raftlab play`. It is empty if the program runs in the page.
-    key: RefCell<String>,
+    /// True if the program runs behind `raftlab play`, and not in the page.
+    is_served: Cell<bool>,
     /// True while a request is under way, and for a while after an error. The program takes one request at a time.
     is_busy: Cell<bool>,
     /// The run of the failed test that [`show_recording`] has opened last.
@@ -73,10 +72,9 @@ fn state(page: Page) -> &'static OwnProgram {
     page.state()
 }
 
-/// Starts the program if `raftlab play` serves this page.
+/// Starts the program of `raftlab play`, which serves this page.
 pub fn start(page: Page) {
-    let Some(key) = editor::key() else { return };
-    state(page).key.replace(key);
+    state(page).is_served.set(true);
     state(page).has_program.set(true);
     page.update(|model| model.has_served_program = true);
     page.adapt_playback();
@@ -91,13 +89,12 @@ pub fn start(page: Page) {
 
 /// Lets the program of `raftlab play` play the scenario of the command line.
 fn open_first(page: Page) {
-    let link = browser::find("script[data-play]").and_then(|script| script.get_attribute("data-scenario"));
-    url::open(page, &link.unwrap_or_default());
+    url::open(page, &host::served_link().unwrap_or_default());
 }
 
 /// Prepares the program for a stored run of it. Returns false if this browser has none.
 pub fn load(page: Page) -> bool {
-    let has_program = editor::key().is_some() || editor::use_stored_code(page);
+    let has_program = host::served_key().is_some() || editor::use_stored_code(page);
     state(page).has_program.set(state(page).has_program.get() || has_program);
     has_program
 }
@@ -248,7 +245,7 @@ fn report_change(page: Page, head: &'static str, text: Text) {
 
 /// Returns true if the program runs in this page.
 fn runs_in_page(page: Page) -> bool {
-    state(page).key.borrow().is_empty()
+    !state(page).is_served.get()
 }
 
 /// Returns true if the program acts as the servers of the open run.

@@ -2,13 +2,13 @@
 
 use leptos::prelude::*;
 
-use super::presentation;
+use super::presentation_view;
 use crate::dom::browser;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::widgets::{CloseButton, NotLoaded};
 use crate::host::{self, scheduler, storage};
 use crate::state::page::{Page, use_page};
-use crate::text::language::{self, LANGUAGES};
+use crate::text::language_choice::{self, LANGUAGES};
 
 /// The time that a change of the language gets to rebuild the views, before its field takes the focus again.
 const REFOCUS_MILLIS: u64 = 300;
@@ -30,7 +30,7 @@ pub fn Preferences() -> impl IntoView {
 #[component]
 fn LanguageChoice() -> impl IntoView {
     let page = use_page();
-    let current = language::tag();
+    let current = language_choice::tag();
     let options = LANGUAGES.map(|(tag, name)| {
         view! {
             <option value=tag lang=tag selected=tag == current>
@@ -64,7 +64,7 @@ fn overrule_url(preference: &str, value: &str) {
 /// Changes the language of the page. The typed text and the run stay.
 fn switch_language(page: Page, tag: String) {
     leptos::task::spawn_local(async move {
-        language::choose(&tag).await;
+        language_choice::choose(&tag).await;
         rebuild_views(page);
     });
 }
@@ -78,7 +78,8 @@ fn rebuild_views(page: Page) {
 #[component]
 fn MissingTranslations() -> impl IntoView {
     let page = use_page();
-    language::missing().map(|(tag, file)| view! { <NotLoaded file again=move || switch_language(page, tag.clone()) /> })
+    language_choice::missing()
+        .map(|(tag, file)| view! { <NotLoaded file again=move || switch_language(page, tag.clone()) /> })
 }
 
 /// The notice that a file with translations did not load.
@@ -86,7 +87,7 @@ fn MissingTranslations() -> impl IntoView {
 pub fn LanguageNotice() -> impl IntoView {
     let page = use_page();
     let close = move || {
-        language::forget_missing();
+        language_choice::forget_missing();
         rebuild_views(page);
     };
 
@@ -119,7 +120,7 @@ fn ThemeChoice() -> impl IntoView {
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
         storage::store("theme", &name);
         overrule_url("theme", &name);
-        presentation::keep_theme(page);
+        presentation_view::keep_theme(page);
         page.measure_window();
         scheduler::soon(move || page.repaint());
     };

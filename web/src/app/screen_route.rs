@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
@@ -15,6 +14,7 @@ use raft_sim_scenario::{Scenario, Speed, format};
 
 use super::missing;
 use crate::library::{self, Section};
+use crate::signal::*;
 use crate::state::page::{Dialog, Model, Page};
 use crate::state::place::activity::{Activity, Layout, asks_for_story, stop_name};
 use crate::state::place::navigation::Origin;
@@ -195,7 +195,7 @@ fn title_of_overlay(overlay: &Overlay) -> &'static str {
     match overlay {
         Overlay::Library | Overlay::Problems => library::text::TITLE,
         Overlay::Map | Overlay::Solved(_) => game::text::NAME,
-        Overlay::Teach => super::teach::text::TITLE,
+        Overlay::Teach => super::teach_text::TITLE,
         Overlay::ServerLogs => trace::text::TITLE,
         Overlay::Grade | Overlay::GradeExam => grade::text::TITLE,
         Overlay::CompareSettings

@@ -4,10 +4,10 @@
 use leptos::prelude::*;
 
 use super::cards::CardPlace;
-use super::chunks::TOOLS;
 use super::embed_inline::{InlineControls, PassedQuestion};
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
 use super::main_area::PictureArea;
+use super::view_chunks::TOOL_VIEWS;
 use super::{presentation, text as texts};
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::components::place_link::BackLink;
@@ -37,7 +37,7 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
 
     let parts = match layout {
         Layout::Answer => view! {
-            {TOOLS.view(|tools| (tools.answer_parts)())}
+            {TOOL_VIEWS.view(|tools| (tools.answer_parts)())}
             <CardPlace />
         }
         .into_any(),

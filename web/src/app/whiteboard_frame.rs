@@ -4,10 +4,10 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text;
 
-use super::chunks::TOOLS;
 use super::header::{Brand, HelpAndShare, SafetySign};
 use super::main_area::PictureArea;
 use super::presentation::present_story;
+use super::view_chunks::TOOL_VIEWS;
 use crate::cluster_view::tools::DrawWallButton;
 use crate::components::mode_switch::ModeSwitch;
 use crate::components::place_link::{BackLink, ReadButton};
@@ -16,7 +16,6 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::exercise::view::ExerciseCard;
 use crate::host;
-use crate::saved::store;
 use crate::saved::stories_view::RecentStories;
 use crate::state::keymap::Command;
 use crate::state::page::{Page, use_page};
@@ -25,19 +24,14 @@ use crate::state::workspace::popover::Popover;
 use crate::text::common;
 use crate::text::language::t;
 use crate::timeline::transport::PlaygroundLink;
-use crate::whiteboard::session::StoryStore;
+use crate::whiteboard::draft;
 use crate::whiteboard::strip_view::{StoryCaption, StoryStrip, StoryTab};
 use crate::whiteboard::view::{SavedWorkButton, StoryTitle, Whiteboard};
-use crate::whiteboard::{draft, sandbox, story};
-
-/// The store of all stories, also of those from the sandbox.
-const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
 
 /// The parts of the whiteboard.
 #[component]
 pub fn WhiteboardParts() -> impl IntoView {
     let page = use_page();
-    story::follow(page, STORE);
 
     view! {
         <WhiteboardHeader />
@@ -63,7 +57,7 @@ pub fn WhiteboardParts() -> impl IntoView {
 fn WhiteboardHeader() -> impl IntoView {
     let page = use_page();
     let offers_rules = move || page.embed_options.allows(Command::Rules) && !is_exercise(page);
-    let card = move || page.popover.get().map(|popover| TOOLS.view(move |tools| (tools.card)(popover)));
+    let card = move || page.popover.get().map(|popover| TOOL_VIEWS.view(move |tools| (tools.card)(popover)));
 
     let brand = if page.is_embed {
         view! { <h1 class="unseen">{t(common::NAME)}</h1> }.into_any()
@@ -107,12 +101,6 @@ fn is_exercise(page: Page) -> bool {
 
 fn offers_saved_work(page: Page) -> bool {
     !page.is_embed && !is_exercise(page)
-}
-
-/// Saves each change of the sandbox's story, also while the editor is closed. It shows nothing.
-#[component]
-pub fn StorySession() -> impl IntoView {
-    sandbox::follow(use_page(), STORE);
 }
 
 /// The caption field of the sandbox.

@@ -3,11 +3,10 @@
 
 use leptos::web_sys::{Element, KeyboardEvent};
 
-use super::key_settings;
+use super::keys;
 use crate::dom::{browser, js};
-use crate::saved::offer_view;
 use crate::signal::SetIfNew as _;
-use crate::state::keymap::{self, Command};
+use crate::state::keymap::Command;
 use crate::state::page::Page;
 
 /// The selector of the fields in which a user types.
@@ -16,14 +15,12 @@ pub(super) const TEXT_FIELDS: &str =
 
 /// Handles a key that is pressed anywhere.
 pub fn handle_key(page: Page, event: &KeyboardEvent) {
-    // The first key or click arms the autosave on leaving the page. Later calls do nothing.
-    offer_view::follow(page);
     if event.alt_key() || event.default_prevented() {
         return;
     }
 
     let pressed = name_of_key(event);
-    let Some(command) = keymap::command(&pressed, page.embed_options.raftscope) else { return };
+    let Some(command) = keys::command_of(page, &pressed) else { return };
 
     // An open dialog handles its own keys, including Escape.
     if browser::find("dialog[open]").is_some() {
@@ -35,7 +32,7 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
 
     let is_typing = pressed != "Escape" && target.as_ref().is_some_and(|target| is_for_field(target, command));
     let activates_control = pressed == " " && target.as_ref().is_some_and(is_activated_by_space);
-    if is_typing || key_settings::is_off(page, &pressed) || activates_control {
+    if is_typing || activates_control {
         return;
     }
 
@@ -81,7 +78,6 @@ fn name_of_key(event: &KeyboardEvent) -> String {
 
 /// Closes an open popover after a click outside it.
 pub fn close_outside(page: Page, target: Option<Element>) {
-    offer_view::follow(page);
     let Some(element) = target else { return };
     let is_on_popover_or_button = browser::closest(&element, ".pops, .fault[aria-haspopup]").is_some();
     if !is_on_popover_or_button {

@@ -6,7 +6,7 @@ use super::log_tools::LogTools;
 use super::text as texts;
 use crate::dom::icons::HandIcon;
 use crate::state::keymap::Command;
-use crate::state::page::tasks::Task;
+use crate::state::page::tasks::ViewTask;
 use crate::state::page::use_page;
 use crate::text::language::t;
 
@@ -39,7 +39,7 @@ pub fn DrawWallButton() -> impl IntoView {
             class="small draw-wall"
             aria-pressed=move || page.is_drawing.get().to_string()
             title=t(texts::HOW_TO_DRAW)
-            on:click=move |_| _ = page.dispatch(Task::DrawCut)
+            on:click=move |_| _ = page.ask_views(ViewTask::DrawCut)
         >
             <svg aria-hidden="true" viewBox="0 0 18 10">
                 <path d="M1 2l4 6 4-6 4 6 4-6" />

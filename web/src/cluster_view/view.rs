@@ -26,7 +26,7 @@ use crate::drawing::screen::Screen;
 use crate::host;
 use crate::signal::{WithSome as _, react};
 use crate::state::embed_options::{Control, Part};
-use crate::state::page::tasks::Task;
+use crate::state::page::tasks::ViewTask;
 use crate::state::page::{PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::selection::Selection;
@@ -176,7 +176,7 @@ fn start_embed(page: Page, event: &MouseEvent) {
 fn click_beside_servers(page: Page, svg: &Element, event: &MouseEvent) {
     if let Some(voter) = refusal_under(page, svg, event) {
         event.stop_propagation();
-        page.dispatch(Task::ShowRefusal(voter));
+        page.ask_views(ViewTask::ShowRefusal(voter));
     } else if !is_on_log_or_client(event) && page.read(Playback::followed_message).is_none() {
         // A click that misses the next message leaves the followed one open.
         page.clear_selection();

@@ -6,10 +6,10 @@ use raft_sim_engine::share_link::route::Workload;
 use raft_sim_engine::timeline::compare::{Contrast, Knob};
 use raft_sim_scenario::text::Text;
 
+use super::choice::{Chosen, show};
 use super::comparison::Pairing;
 use super::modes::{Setup, WORKLOADS};
 use super::text as texts;
-use super::view::{Chosen, show};
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;

@@ -1,5 +1,6 @@
 //! *Compare*: runs on one clock, with the result first.
 
+pub(crate) mod choice;
 pub mod comparison;
 pub mod verdict;
 pub mod modes;

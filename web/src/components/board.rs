@@ -15,6 +15,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::Each;
+use crate::state::learning::open_game::pile_id;
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
 
@@ -53,12 +54,6 @@ pub fn pixels(length: f64) -> String {
 /// Returns the name of a button in a server's row.
 pub fn of_server(words: impl Into<Text>, server: ServerId) -> Text {
     text!("{words}: {server}", words = words.into(), server)
-}
-
-/// Returns the id of the pile on a link.
-pub fn pile_id(from: Place, to: Place) -> String {
-    let [from, to] = [from, to].map(|end| end.server().map_or_else(|| end.to_string(), |id| id.0.to_string()));
-    format!("pile-{from}-{to}")
 }
 
 /// The layer over the picture.

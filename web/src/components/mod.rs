@@ -12,6 +12,7 @@ pub(crate) mod modal;
 pub(crate) mod mode_switch;
 pub(crate) mod move_leader;
 pub(crate) mod one_file;
+pub(crate) mod panel;
 pub(crate) mod place_link;
 pub(crate) mod popover;
 pub(crate) mod range_fields;

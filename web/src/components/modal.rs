@@ -1,7 +1,5 @@
 //! The frame of the dialogs. They are the browser's own, so focus and Escape work as usual.
 
-use std::cell::Cell;
-
 use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
@@ -9,12 +7,8 @@ use leptos::web_sys::MouseEvent;
 use crate::dom::browser;
 use crate::dom::widgets::CloseButton;
 use crate::host::{self, scheduler};
-use crate::state::page::{Dialog, use_page};
+use crate::state::page::{Dialog, MissingContent, use_page};
 use crate::text::language::t;
-
-/// A warning that a dialog was opened by a URL that cannot hold its content. The next [`Modal`] shows and clears it.
-#[derive(Default)]
-pub struct MissingContent(pub Cell<Option<&'static str>>);
 
 /// An open dialog.
 #[component]

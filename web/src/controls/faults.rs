@@ -14,7 +14,7 @@ use crate::dom::events::on_enter;
 use crate::dom::fields::Choice;
 use crate::dom::flow::When;
 use crate::drawing::partition::minority;
-use crate::state::page::tasks::Task;
+use crate::state::page::tasks::ViewTask;
 use crate::state::page::use_page;
 use crate::state::toggle;
 use crate::state::workspace::popover::{self, Popover};
@@ -197,7 +197,7 @@ fn HowToDraw() -> impl IntoView {
 
     let draw_wall = move |_| {
         page.popover.set(None);
-        page.dispatch(Task::DrawCut);
+        page.ask_views(ViewTask::DrawCut);
     };
 
     view! {

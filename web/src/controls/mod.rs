@@ -1,5 +1,6 @@
 //! The controls that change the run: the Settings panel, and the cards for requests, partitions and voters.
 
+pub(crate) mod random_faults;
 pub mod groups;
 pub mod new_cluster;
 pub mod timing;

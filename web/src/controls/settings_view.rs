@@ -11,6 +11,7 @@ use super::random_faults_view::RandomFaultsSwitch;
 use super::servers_view::{OneServerSettings, SiteLatencies};
 use super::text as texts;
 use super::timing_view::ElectionTiming;
+use crate::components::panel::Panel;
 use crate::components::setting_control::SettingControl;
 use crate::dom::browser;
 use crate::dom::flow::When;
@@ -21,7 +22,8 @@ use crate::state::keymap::Command;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
 use crate::state::place::activity::Layout;
-use crate::state::workspace::side_panel::{Panel, SETTINGS, scroll_to_top};
+use crate::state::workspace::SETTINGS;
+use crate::state::workspace::side_panel::scroll_to_top;
 use crate::text::language::t;
 
 /// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`SettingsPanel`].

@@ -14,7 +14,8 @@ use crate::state::learning::course::{Course, Part};
 use crate::state::learning::{chapter_link, lesson_text, progress};
 use crate::state::page::use_page;
 use crate::text::common::TEST_YOURSELF;
-use crate::text::language::{self, authored, t};
+use crate::text::language::{authored, t};
+use crate::text::language_choice;
 
 /// The page below its heading.
 #[component]
@@ -119,7 +120,7 @@ fn Practice() -> impl IntoView {
 #[component]
 fn ReadingLinks() -> impl IntoView {
     let docs = browser::root().get_attribute("data-docs")?;
-    let essay = if language::tag() == "zh-Hans" { "course/zh-Hans.html" } else { "course/" };
+    let essay = if language_choice::tag() == "zh-Hans" { "course/zh-Hans.html" } else { "course/" };
 
     Some(view! {
         <a href=essay target="_blank">

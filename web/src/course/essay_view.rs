@@ -12,7 +12,8 @@ use crate::state::learning::course::Course;
 use crate::state::learning::lesson_text as texts;
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::page::{Page, use_page};
-use crate::text::language::{self, authored, t, verbatim};
+use crate::text::language::{authored, t, verbatim};
+use crate::text::language_choice;
 use crate::text::table::Table;
 
 #[derive(Default)]
@@ -28,10 +29,10 @@ fn state(page: Page) -> &'static EssayState {
 
 /// Loads the translation. Without it, the essay stays in English.
 fn load_translation(page: Page) {
-    let tag = language::tag();
+    let tag = language_choice::tag();
     state(page).translation.set(None);
 
-    if tag != "en" && language::LANGUAGES.iter().any(|(known, _)| *known == tag) {
+    if tag != "en" && language_choice::LANGUAGES.iter().any(|(known, _)| *known == tag) {
         let url = browser::versioned(&format!("lang/{tag}.essay.txt"));
         leptos::task::spawn_local(async move { state(page).translation.set(browser::fetch(&url).await) });
     }

@@ -9,7 +9,6 @@ pub mod lesson_link;
 pub mod next_step;
 pub mod rule_course_text;
 pub mod text;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod contents_view;
@@ -25,7 +24,6 @@ pub mod lesson_view;
 pub(crate) mod list_view;
 #[cfg(target_arch = "wasm32")]
 mod motion_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod next_step_view;

@@ -6,7 +6,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_classroom::mistake::LineMistake;
@@ -16,7 +15,7 @@ use raft_sim_scenario as scenario;
 use super::chunks::COURSE;
 use super::{lesson_link, text as course_text};
 use crate::host;
-use crate::signal::react;
+use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::learning::chapter_link::{self, go};
 use crate::state::learning::course::{Course, Watch};

@@ -22,13 +22,18 @@ pub(crate) mod canvas;
 pub(crate) mod screen;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod still;
+#[cfg(not(target_arch = "wasm32"))]
+mod without_elements;
 
 use raft_core::Term;
 
 pub use cluster::{ClusterState, ServerState, VotingRole};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use without_elements::{Painter, Screen};
+#[cfg(target_arch = "wasm32")]
+pub(crate) use {painter::Painter, screen::Screen};
 
 /// Returns a text of the picture in the reader's language. A picture takes the names from its own run.
-#[cfg(target_arch = "wasm32")]
 pub(crate) fn translated(text: raft_sim_scenario::text::Text) -> String {
     crate::text::language::in_language(text)
 }

@@ -29,7 +29,7 @@ const MAX_UNDO_STEPS: usize = 20;
 const MAX_TYPED_LINES: usize = 20;
 
 /// The id of the field.
-pub const ID: &str = "editor-text";
+pub const ID: &str = super::session::FIELD;
 
 /// The field with its lines. Its methods need the elements of [`EditorFrame`].
 #[derive(Clone, Copy, Default)]

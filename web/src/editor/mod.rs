@@ -2,6 +2,7 @@
 //!
 //! `draft` decides how the text follows the run, `merge` changes its lines, and `view` connects both to the panel.
 
+pub(crate) mod session;
 mod draft;
 mod merge;
 mod comments;

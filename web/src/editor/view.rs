@@ -6,107 +6,33 @@
 //!
 //! [`EditorTexts`] outlives the panel, whereas [`Editor`] has the signals of one open panel.
 
-use std::cell::RefCell;
 use std::ops::Range;
-use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_sim_explain::warnings::LineWarning;
-use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};
 
 use super::controls::{EditorBar, EditorStatus, OutdatedCard, TextLinkCard};
 use super::field::{EditorFrame, Field};
+use super::session::{add_missed_actions, editor_texts, run_draft};
 use super::text as texts;
+use crate::components::panel::Panel;
 use crate::dom::flow::When;
 use crate::dom::version_cards::VersionCards;
-use crate::editor::{Draft, Missed, current_line, has_comments, step_of_line, time_of_step};
-use crate::host::versions::Versions;
-use crate::host::{self, scheduler};
+use crate::editor::{Draft, current_line, step_of_line, time_of_step};
+use crate::host::scheduler;
 use crate::signal::{SetIfNew as _, react};
 use crate::state::keymap::Command;
 use crate::state::page::{Page, use_page};
-use crate::state::playback::{BranchEdit, Edit};
 use crate::state::workspace::TEXT;
-use crate::state::workspace::side_panel::{Panel, scroll_to_top};
+use crate::state::workspace::side_panel::scroll_to_top;
 use crate::text::common;
 use crate::text::language::t;
 
 /// The time without typing before a text is run.
 const DEBOUNCE_MILLIS: u64 = 250;
-
-/// The texts of the editor. They stay while the panel is closed.
-struct EditorTexts {
-    /// The typed texts in the storage. Each tab has its own run, so none follows the text of another tab.
-    stored: Versions,
-    /// The text in the editor.
-    draft: RefCell<Option<Draft>>,
-    /// The original text of the last opened run, with its comments.
-    opened_text: RefCell<Option<String>>,
-}
-
-impl Default for EditorTexts {
-    fn default() -> Self {
-        EditorTexts { stored: Versions::new("draft"), draft: RefCell::default(), opened_text: RefCell::default() }
-    }
-}
-
-impl EditorTexts {
-    fn draft_of(&self, run: &Arc<Scenario>) -> Draft {
-        Draft::of(run, self.opened_text.borrow().as_deref())
-    }
-
-    /// Returns true if the text of the draft has changed.
-    fn follow_run(&self, draft: &mut Draft, run: &Arc<Scenario>) -> bool {
-        let has_changed = draft.follow(run, self.opened_text.borrow().as_deref());
-        if has_changed {
-            self.stored.follow(&draft.text);
-        }
-        has_changed
-    }
-
-    /// Reads or changes the text in the editor, if it has been open.
-    fn with_draft<T>(&self, act: impl FnOnce(&mut Draft) -> T) -> Option<T> {
-        self.draft.borrow_mut().as_mut().map(act)
-    }
-}
-
-fn editor_texts(page: Page) -> &'static EditorTexts {
-    page.state()
-}
-
-/// Records that a run is opened from a text.
-pub fn set_opened_text(page: Page, text: &str) {
-    editor_texts(page).opened_text.replace(Some(text.to_owned()));
-}
-
-/// Returns true if the run has comments that a link omits.
-pub fn run_has_comments(page: Page) -> bool {
-    let texts = editor_texts(page);
-    let run = page.scenario();
-
-    if let Some(draft) = texts.draft.borrow_mut().as_mut() {
-        texts.follow_run(draft, &run);
-        let is_about_run = draft.pending_scenario().is_none() && draft.standalone_kind().is_none();
-        if is_about_run {
-            return has_comments(&draft.text);
-        }
-    }
-    has_comments(&texts.draft_of(&run).text)
-}
-
-/// Opens the editor, or closes it.
-pub fn toggle(page: Page) {
-    if page.shows_panel(PANEL.id) {
-        return page.show_first_tab();
-    }
-
-    page.show_panel(PANEL.id);
-    scroll_to_top();
-    host::focus_soon(super::field::ID);
-}
 
 /// The state that the parts of the panel share.
 #[derive(Clone, Copy)]
@@ -434,32 +360,4 @@ impl Editor {
 /// Returns true if the list has this error, possibly on another line.
 fn is_among(error: &ParseError, errors: &[ParseError]) -> bool {
     errors.iter().any(|other| ParseError { line: error.line, ..other.clone() } == *error)
-}
-
-/// Keeps the actions that the user has taken while the text had errors: in the text, or else in a branch. Returns the
-/// text if it has changed.
-fn add_missed_actions(page: Page) -> Option<String> {
-    let texts = editor_texts(page);
-    match texts.with_draft(Draft::add_missed_actions)? {
-        Missed::Nothing => None,
-        Missed::Added => {
-            let text = texts.with_draft(|draft| draft.text.clone())?;
-            texts.stored.write(&text);
-            Some(text)
-        }
-        Missed::DoNotFit => {
-            page.apply(Edit::Branch(BranchEdit::Copy));
-            None
-        }
-    }
-}
-
-/// Gives the run the scenario of the draft.
-fn run_draft(page: Page) {
-    let texts = editor_texts(page);
-    if let Some(typed) = texts.with_draft(|draft| draft.typed_scenario()).flatten()
-        && page.apply(Edit::Type(Box::new(typed)))
-    {
-        texts.with_draft(Draft::mark_as_run);
-    }
 }

@@ -1,10 +1,9 @@
-//! The page as an embed: its parts, its height, a mistake in its text, and a pause while it is not visible.
+//! The page as an embed: its parts, its height, and a pause while it is not visible.
 
 use js_sys::{Array, Function, Reflect};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use raft_sim_scenario::ParseError;
 
 use super::post_message;
 use crate::dom::events::on_window;
@@ -16,7 +15,6 @@ use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
-use crate::text::common;
 
 /// The height of the strip with a caption. `styles/embed.css` has the same value.
 const CAPTION_HEIGHT: i32 = 72;
@@ -59,30 +57,11 @@ pub fn start_at_first_change(page: Page) {
     });
 }
 
-/// Shows the mistake in the text of an embed, with the whole line for its author.
-pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
-    let line = text.lines().nth((mistake.line as usize).saturating_sub(1)).unwrap_or_default();
-    page.show_error("This scenario cannot be read.", common::parse_error_with_position(mistake), line.trim());
-}
-
-/// Marks an embed whose own text did not open, so that it shows the notice instead of a run.
-pub fn set_unread(page: Page, is_unread: bool) {
-    browser::set_or_remove(&browser::root(), "data-unread", (page.is_embed && is_unread).then_some(""));
-}
-
 /// Sends the preferred height to the embedding page.
 pub fn report_height(page: Page) {
     let width = host::width();
     if width > 0.0 && (post_message::has_sent_height(page) || is_complete(page)) {
         post_message::resize(page, preferred_height(page, width));
-    }
-}
-
-/// Marks an embed whose first run waits for a download.
-pub fn set_opening(page: Page, is_opening: bool) {
-    if page.is_embed {
-        browser::set_or_remove(&browser::root(), "data-opening", is_opening.then_some(""));
-        scheduler::later(0, move || report_height(page));
     }
 }
 

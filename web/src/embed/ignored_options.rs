@@ -1,10 +1,8 @@
 //! The warning in the console about options that an embed's document has no use for. Readers are not told, because the
 //! embed works without them.
 
-use leptos::prelude::*;
-
-use crate::dom::{browser, js};
 use crate::host;
+use crate::signal::*;
 use crate::state::page::Page;
 
 /// The options of the sandbox and the viewer. A lesson and a level have their own parts and controls.
@@ -28,7 +26,7 @@ pub fn warn(page: Page) {
 
     let is_inline =
         is_inline_lesson || options.is_chart_figure || (options.is_inline && untrack(|| page.is_in_viewer()));
-    if browser::root().has_attribute("data-inline") && !is_inline {
+    if host::marked("data-inline").is_some() && !is_inline {
         let advice = "It needs a story or a lesson, without at, exam, settings or a list of controls; or view=charts.";
         warn_about("inline", advice);
     }
@@ -36,6 +34,5 @@ pub fn warn(page: Page) {
 
 /// Writes a warning about an option to the console.
 pub fn warn_about(option: &str, reason: &str) {
-    let warning = format!("Raft Playground, option {option}: {reason}");
-    js::call(&js::get(&browser::window(), "console"), "warn", &[warning.into()]);
+    host::warn(&format!("Raft Playground, option {option}: {reason}"));
 }

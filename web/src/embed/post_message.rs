@@ -13,23 +13,19 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{MessageEvent, Window};
 use raft_core::Time;
-use raft_sim_engine::share_link::View;
 use raft_sim_explain::narration::line_at;
 use raft_sim_explain::state::State;
 use serde::Serialize;
 
-use super::commands::{self, Field, Request};
-use super::embedded_page;
-use super::stops::{self, CurrentStop};
+use super::commands::{self, Field};
+use super::requests::{self, Answer};
+use super::stops::CurrentStop;
 use crate::dom::events::on_window;
 use crate::dom::{browser, js};
 use crate::drawing::history::main_records;
-use crate::host::{self, loading, scheduler};
-use crate::state::keymap::Command;
-use crate::state::page::tasks::Task;
+use crate::host::{self, scheduler};
 use crate::state::page::{Notice, Page};
-use crate::state::place::activity::Layout;
-use crate::text::common;
+use crate::state::place::activity::{END, stop_name};
 
 /// The real time between two updates that no action of the reader has caused.
 const UPDATE_INTERVAL_MICROS: u64 = 250_000;
@@ -106,7 +102,9 @@ fn receive(page: Page, event: &MessageEvent) {
         send(page, source.unchecked_ref(), "reply", &fields);
     };
     match commands::read(&kind, &field) {
-        Ok(request) => execute(page, request, Box::new(reply)),
+        Ok(request) => {
+            requests::execute(page, request, Box::new(move |outcome| reply(outcome.map(|it| to_value(page, it)))))
+        }
         Err(why) => reply(Err(why)),
     }
 }
@@ -118,78 +116,13 @@ fn to_field(value: &JsValue) -> Field {
     value.as_string().map(Field::Text).or_else(|| value.as_f64().map(Field::Number)).unwrap_or(Field::Other)
 }
 
-/// The function that sends the reply to a command.
-type Reply = Box<dyn FnOnce(Result<JsValue, String>)>;
-
-fn execute(page: Page, request: Request, reply: Reply) {
-    match request {
-        Request::LoadText(text) => return load(page, Task::OpenText(text, View::default()), reply),
-        Request::LoadLink(link) => return load(page, Task::OpenLink(link), reply),
-        Request::Play => play(page),
-        Request::Pause => page.pause(),
-        Request::Next => return reply(Ok(JsValue::from(page.dispatch(Task::NextStop)))),
-        Request::Back => return reply(Ok(JsValue::from(page.dispatch(Task::PreviousStop)))),
-        Request::GoToStop(position) => {
-            let outcome = stops::go_to(page, position);
-            return reply(outcome.map(|()| js::object(&stops::message_fields(CurrentStop::of(page)))));
-        }
-        Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
-        Request::Seek(to) => {
-            page.poster.set(false);
-            stops::seek(page, to);
-        }
-        Request::Speed(pace) => page.set_pace(Some(pace)),
-        Request::Theme(name) => {
-            browser::set(&browser::root(), "data-theme", &name);
-            page.measure_window();
-            page.repaint();
-        }
-        Request::State => {}
+fn to_value(page: Page, answer: Answer) -> JsValue {
+    match answer {
+        Answer::State => state(page),
+        Answer::HasMoved(has_moved) => has_moved.into(),
+        Answer::Events(count) => (count as f64).into(),
+        Answer::Stop(stop) => js::object(&message_fields(stop)),
     }
-    reply(Ok(state(page)));
-}
-
-/// Plays up to the next stop. No time passes on the whiteboard, so the run leaves it after the last one.
-fn play(page: Page) {
-    // Unlike Space, this command also goes on at a chapter's question.
-    let is_at_lesson_stop = page.has_lesson() && !page.read(|playback| playback.is_between_stops());
-    if is_at_lesson_stop && page.dispatch(Task::NextStop) {
-        return;
-    }
-
-    if page.read(|playback| playback.reader().is_some_and(|reader| reader.is_at_end())) {
-        page.unfold_story();
-    }
-
-    if page.layout.get_untracked() == Layout::Whiteboard {
-        // The command has an effect as long as the whiteboard has another stop.
-        if page.dispatch(Task::Command(Command::Play)) {
-            return;
-        }
-        // A drawn story keeps its steps. Any other run was switched to By hand, and returns to Auto.
-        if page.scenario().is_drawn() { page.show_tools() } else { page.go_auto() }
-    }
-
-    page.play();
-}
-
-/// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.
-fn load(page: Page, task: Task, reply: Reply) {
-    page.notice.set(None);
-    embedded_page::set_unread(page, false);
-    let is_accepted = page.dispatch(task);
-
-    // A scenario of the library opens when its file has come. The loader holds later commands back until then.
-    loading::after_scenarios(move |is_loaded| {
-        let refusal =
-            page.notice.get_untracked().filter(|notice| !notice.is_info).map(|notice| notice.text.to_string());
-        if !is_accepted || refusal.is_some() {
-            return reply(Err(refusal.unwrap_or_default()));
-        }
-
-        page.pause_behind_dialog();
-        reply(if is_loaded { Ok(state(page)) } else { Err(common::NOT_LOADED.to_owned()) });
-    });
 }
 
 fn state(page: Page) -> JsValue {
@@ -207,7 +140,7 @@ pub fn send_changes(page: &Page, is_forced: bool) {
     let conversation = page.state::<Conversation>();
     let stop = CurrentStop::of(*page);
     if conversation.sent_stop.replace(stop) != stop {
-        post(*page, "current-stop", &stops::message_fields(stop));
+        post(*page, "current-stop", &message_fields(stop));
     }
 
     let real_micros = scheduler::clock();
@@ -310,4 +243,13 @@ fn send(page: Page, to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
 
     // The messages contain no secret, and a sandboxed page has no origin that could be named.
     let _ = to.post_message(&message, "*");
+}
+
+/// Returns the fields of the message `current-stop`.
+fn message_fields(current: Option<CurrentStop>) -> [(&'static str, JsValue); 2] {
+    let Some(CurrentStop { position, stop_count }) = current else {
+        return [("stop", JsValue::NULL), ("stops", JsValue::NULL)];
+    };
+    let stop = if position == END { JsValue::from(stop_name(END)) } else { JsValue::from(position as f64) };
+    [("stop", stop), ("stops", JsValue::from(stop_count as f64))]
 }

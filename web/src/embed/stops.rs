@@ -3,22 +3,22 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
-use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 
+use crate::signal::*;
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::page::Page;
-use crate::state::place::activity::{END, is_stop_of_story, stop_name};
+use crate::state::place::activity::{END, is_stop_of_story};
 use crate::state::playback::StoryCommand;
 
 /// The viewer's position in its story.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CurrentStop {
     /// The position at which the viewer waits, or to which it moves.
-    position: usize,
-    stop_count: usize,
+    pub position: usize,
+    /// The number of stops.
+    pub stop_count: usize,
 }
 
 impl CurrentStop {
@@ -38,15 +38,6 @@ impl CurrentStop {
             Some(CurrentStop { position: reader.bookmark().position, stop_count })
         })
     }
-}
-
-/// Returns the fields of the message `current-stop`.
-pub fn message_fields(current: Option<CurrentStop>) -> [(&'static str, JsValue); 2] {
-    let Some(CurrentStop { position, stop_count }) = current else {
-        return [("stop", JsValue::NULL), ("stops", JsValue::NULL)];
-    };
-    let stop = if position == END { JsValue::from(stop_name(END)) } else { JsValue::from(position as f64) };
-    [("stop", stop), ("stops", JsValue::from(stop_count as f64))]
 }
 
 /// Plays the way to a position. A reader who has left the story for an experiment returns to it.

@@ -1,62 +1,21 @@
-//! The announcements for screen readers: the state of the picture, and the effect of a step.
+//! The announcements for screen readers: the effect of a step, and the news while the run plays.
 
 use std::cell::Cell;
 
-use leptos::prelude::*;
 use raft_sim_explain::narration::line_at;
-use raft_sim_picture::description::{in_words, mechanisms_in_words};
 use raft_sim_scenario::text::Text;
 
-use super::description::summary;
-use crate::dom::flow::Anew;
-use crate::drawing::ClusterState;
 use crate::drawing::history::main_records;
-use crate::drawing::partition::network;
-use crate::signal::SetIfNew as _;
-use crate::state::page::{Model, PICTURE_SUMMARY, Page, use_page};
-use crate::state::playback::{Playback, Reader};
+use crate::signal::*;
+use crate::state::page::{Model, Page};
+use crate::state::playback::Playback;
 use crate::text::common;
-use crate::text::language::t;
 
 /// The most lines of the event list in the announcement of a step.
 const MAX_LINES_OF_STEP: usize = 4;
 
 /// The shortest real time between two announcements during play, in microseconds.
 const ANNOUNCEMENT_INTERVAL: u64 = 1_500_000;
-
-/// The description of the picture. It is updated while time stands still.
-#[component]
-pub fn PictureSummary() -> impl IntoView {
-    let page = use_page();
-    let description = move || {
-        let sentences = page.cluster.with(|cluster| page.watch(|playback| describe_picture(page, cluster, playback)));
-        view! { <span>{sentences.iter().map(|sentence| t(sentence) + " ").collect::<String>()}</span> }
-    };
-
-    view! {
-        <p class="unseen" id=PICTURE_SUMMARY>
-            <Anew view=description />
-        </p>
-    }
-}
-
-fn describe_picture(page: Page, cluster: &ClusterState, playback: &Playback) -> Vec<Text> {
-    let mut moment = page.shown_moment(playback);
-    // In a chapter, the controls of the picture name the messages.
-    if playback.is_lesson() {
-        moment.messages.clear();
-    }
-
-    // Lessons and levels are *staged*.
-    if playback.is_staged() {
-        [in_words(&moment), network(cluster)].concat()
-    } else if let Some(cover) = playback.reader().and_then(Reader::cover) {
-        let world = cover.walk.world();
-        [summary(&ClusterState::of(world), world), mechanisms_in_words(&moment)].concat()
-    } else {
-        [summary(cluster, playback.world()), mechanisms_in_words(&moment)].concat()
-    }
-}
 
 /// Announces the events of a step. In an exam, it announces only the time, because the events explain the run.
 pub fn say_step(page: Page) {

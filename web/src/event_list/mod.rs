@@ -3,9 +3,9 @@
 pub mod description;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod live_region;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod visible_lines;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod caption_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod summary_view;

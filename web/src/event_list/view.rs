@@ -14,6 +14,7 @@ use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, Node};
 use raft_sim_scenario::text::Text;
 
 use super::visible_lines::{PanelSize, more_lines};
+use crate::components::panel::Panel;
 use crate::components::reference_view::section_tag;
 use crate::components::sentence::PointingSentence;
 use crate::dom::browser;
@@ -25,7 +26,7 @@ use crate::drawing::painter::fact_of;
 use crate::host::scheduler;
 use crate::signal::react;
 use crate::state::page::{EventLine, EventList, Page, use_page};
-use crate::state::workspace::side_panel::{EVENT_LIST, Panel};
+use crate::state::workspace::EVENT_LIST;
 use crate::text::language::t;
 
 /// The pixels that scrolling leaves between the current line and the edge of the panel.

@@ -11,14 +11,13 @@ use std::borrow::Borrow;
 use std::cell::Cell;
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{Weight, line, line_at, own_rule};
 use raft_sim_scenario::Scenario;
 
 use crate::drawing::history::main_records;
 use crate::host::scheduler;
-use crate::signal::SetIfNew as _;
+use crate::signal::*;
 use crate::state::page::{EventLine, EventList, Model, Page};
 use crate::state::playback::Playback;
 use crate::text::{common, setting_text};

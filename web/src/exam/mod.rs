@@ -1,6 +1,7 @@
 //! Exam questions: the instructor's dialog with the key, a student's sheet, and "Test yourself".
 //! `raft_sim_classroom` makes the questions.
 
+pub(crate) mod links;
 pub mod practice;
 pub mod practice_text;
 pub mod revision;

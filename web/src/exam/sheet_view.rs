@@ -3,13 +3,12 @@
 //! Answers come from the student, from the link, and from the storage, which all tabs share. A tab stores one answer at
 //! a time and takes over only those that change there, so two tabs never overwrite each other's whole sheet.
 
-use std::cell::RefCell;
-
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Question, Sheet};
 use raft_sim_engine::share_link::route::Overlay;
 
 use super::answer_view::OpenQuestion;
+use super::links::LinkedSheet;
 use super::paper_view::ExamPaper;
 use super::text as texts;
 use crate::components::link_notice::LinkNotice;
@@ -20,18 +19,9 @@ use crate::dom::version_cards::StorageWarning;
 use crate::host;
 use crate::host::storage::{self, Refusal, Value};
 use crate::signal::{SetIfNew as _, react};
-use crate::state::page::{Page, use_page};
+use crate::state::page::use_page;
 use crate::state::sharing::link_base;
 use crate::text::language::t;
-
-/// The sheet of the last link.
-#[derive(Default)]
-struct LinkedSheet(RefCell<Option<Sheet>>);
-
-/// Takes the sheet of a link.
-pub(super) fn take(page: Page, sheet: Sheet) {
-    page.state::<LinkedSheet>().0.replace(Some(sheet));
-}
 
 /// The dialog with the sheet of the last link.
 #[component]

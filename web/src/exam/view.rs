@@ -2,13 +2,13 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::exam_files;
-use raft_sim_classroom::possible_logs::exam::{Exam, MOST_STUDENTS, Sheet};
+use raft_sim_classroom::possible_logs::exam::{Exam, MOST_STUDENTS};
 use raft_sim_engine::share_link::route::Overlay;
 
 use super::key_view::ExamKey;
 pub use super::settings_view::ExamSettings;
 use super::settings_view::{ExamNumber, FIELDS, StoredExams};
-use super::{sheet_view, text as texts};
+use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::OneFile;
@@ -17,9 +17,9 @@ use crate::dom::copy_and_save::{CopyField, save_file};
 use crate::dom::flow::{Anew, When};
 use crate::host::scheduler;
 use crate::state::learning::exam::ChosenExam;
-use crate::state::page::{Dialog, Page, use_page};
+use crate::state::page::{Dialog, use_page};
 use crate::state::sharing::link_base;
-use crate::text::common::{self, SAMPLE_LOGS};
+use crate::text::common::SAMPLE_LOGS;
 use crate::text::language::t;
 
 const DEFAULT_STUDENTS: u32 = 30;
@@ -29,40 +29,6 @@ const CLASS_FIELDS: &str = "exam-class";
 
 /// The milliseconds between two downloads, so that the second one does not replace the first.
 const DOWNLOAD_GAP: u64 = 500;
-
-/// Takes the exam of a link. Returns false if the link has an error.
-pub fn take_exam(page: Page, link: &str) -> bool {
-    let chosen = page.state::<ChosenExam>();
-    let take = |exam| {
-        chosen.open(exam);
-        // Its link has left the browser.
-        chosen.hand_out();
-    };
-    check_link(page, Exam::read(link).map(take))
-}
-
-/// Takes the latest stored exam, unless this tab has one already. A URL without a seed names no other.
-pub fn take_stored_exam(page: Page) {
-    let chosen = page.state::<ChosenExam>();
-    let own = untrack(|| chosen.get());
-    if !chosen.stored.has(&own.link())
-        && let Some(latest) = chosen.all_stored().into_iter().next()
-    {
-        chosen.open(latest);
-    }
-}
-
-/// Takes the sheet of a link. Returns false if the link has an error.
-pub fn take_sheet(page: Page, link: &str) -> bool {
-    check_link(page, Sheet::read(link).map(|sheet| sheet_view::take(page, sheet)))
-}
-
-/// Shows the error of a link. Returns true if it has none.
-fn check_link(page: Page, result: Result<(), String>) -> bool {
-    let Err(why) = result else { return true };
-    page.show_error("This link could not be opened.", common::error(why.into()), "");
-    false
-}
 
 /// Moves the focus to the first field with an error inside these elements. Returns false if there is none.
 fn focus_wrong_field(ids: &[&str]) -> bool {

@@ -12,7 +12,7 @@ use raft_sim_engine::world::built_in::BuiltIn;
 use raft_sim_explain::narration::why::found as describe_result;
 use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 
-use super::chunks::TOOLS;
+use super::view_chunks::TOOLS;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::host;

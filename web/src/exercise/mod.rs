@@ -3,12 +3,14 @@
 //! An exercise is a scenario with goals and some *given* steps. A solution starts with these steps, and adds the
 //! reader's own. The run's text says all of this, so the verdict depends on nothing else.
 
+pub(crate) mod step;
+pub(crate) mod rule_work;
+pub(crate) mod current;
 pub mod hand_in;
 pub mod rule_task;
 pub mod rule_text;
 pub mod text;
 pub mod writing_text;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod counterfactual;
@@ -221,3 +223,5 @@ impl Standing {
 
 #[cfg(test)]
 mod tests;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod view_chunks;

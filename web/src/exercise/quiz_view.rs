@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
-use super::chunks::TOOLS;
 use super::counterfactual::CounterfactualOffer;
 use super::text as exercise_text;
+use super::view_chunks::TOOLS;
 use super::writing_view::WrittenAnswer;
 use crate::components::sentence::{PointingSentence, Sentence};
 use crate::dom::direction::directed;

@@ -1,216 +1,40 @@
 //! The card of an exercise that asks for rules: the reader writes them, and the page answers with a run in which one
 //! fails, or shows that they are right. A step of "Write Raft" has the same card, with the parts of `step_view`.
-//!
-//! The verdict is that of the open run, so a link, the Rules tab and Undo all lead to the same card.
-
-use std::cell::RefCell;
 
 use leptos::prelude::*;
-use raft_core::Time;
-use raft_core::compact::SortedMap;
-use raft_sim_classroom::exercise::first_wrong_rule;
-use raft_sim_scenario::Scenario;
-use raft_sim_scenario::rule::{EditedRule, Rule};
+use raft_sim_scenario::rule::Rule;
 use raft_sim_scenario::text::Text;
 
-use super::chunks::{COURSE, TOOLS};
-use super::rule_task::{Work, attempt_with, counterexample, draft_of, line_of, read, read_draft, words};
-use super::step_view::{self, Step, StepHead, StepHintButton, StepNotes};
-use super::view::{StartOverButton, StudentsLinkButton, with_attempt};
-use super::{Attempt, rule_text as texts, text as exercise_text};
+use super::rule_task::{line_of, read, words};
+use super::rule_work::{
+    SHARE, Task, check_draft, exercise, has_task, type_rules, watch_draft, watch_task, watch_verdict, work,
+};
+use super::step_view::{StepHead, StepHintButton, StepNotes};
+use super::view::{StartOverButton, StudentsLinkButton};
+use super::view_chunks::CARDS;
+use super::{rule_text as texts, text as exercise_text};
 use crate::components::reference_view::{section_tag, with_references};
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::Prose;
-use crate::host;
-use crate::signal::react;
 use crate::state::keymap::Command;
-use crate::state::learning::progress;
-use crate::state::learning::rule_failure::{self, Failure};
 use crate::state::learning::rule_step::FIELD;
-use crate::state::page::{Dialog, Page, use_page};
-use crate::state::place::activity::Layout;
-use crate::state::playback::Edit;
-use crate::state::run::open_run::OpenRun;
+use crate::state::page::{Dialog, use_page};
 use crate::text::language::{authored, t};
-
-/// The button that shares a right rule.
-const SHARE: &str = "rule-share";
-
-/// The reader's work on all such exercises.
-#[derive(Default)]
-struct AllWork {
-    /// The drafts for the other exercises, by their digests.
-    drafts: RefCell<SortedMap<u32, String>>,
-    /// The work stays while the page shows other runs of the same exercise.
-    open: RwSignal<Work>,
-}
-
-/// The parts of the card that no check changes.
-#[derive(Clone, PartialEq)]
-struct Task {
-    digest: u32,
-    rules: Vec<Rule>,
-    /// True if the exercise also has a condition to reach. The card of that condition then has its texts and buttons.
-    has_goals: bool,
-    step: Option<Step>,
-}
-
-/// The verdict on the rules in the fields.
-#[derive(Clone, PartialEq, Default)]
-struct Verdict {
-    says: Text,
-    is_right: bool,
-}
-
-pub(super) fn work(page: Page) -> RwSignal<Work> {
-    page.state::<AllWork>().open
-}
-
-/// Returns the exercise of the open run with its given rules, if the page knows it.
-fn exercise(page: Page) -> Option<Scenario> {
-    step_view::exercise(page).or_else(|| with_attempt(page, |attempt| attempt.start().cloned())?)
-}
-
-impl Task {
-    fn of(page: Page) -> Option<Task> {
-        let run = page.scenario();
-        let given = exercise(page).map(|exercise| exercise.given_line()).or(run.given)?;
-        let (rules, has_goals) = (run.rules_to_write.clone(), !run.goals.is_empty());
-        Some(Task { digest: given.digest.unwrap_or_default(), rules, has_goals, step: Step::of(page) })
-    }
-}
-
-/// Goes on with the work on an exercise, or begins it.
-fn resume(page: Page, exercise: u32) {
-    let previous = work(page).get_untracked();
-    if previous.exercise != exercise {
-        let mut drafts = page.state::<AllWork>().drafts.borrow_mut();
-        match previous.draft {
-            Some(draft) => _ = drafts.insert(previous.exercise, draft),
-            None => _ = drafts.remove(&previous.exercise),
-        }
-        work(page).set(Work { exercise, draft: drafts.get(&exercise).cloned(), ..Work::default() });
-    }
-
-    // The draft in the URL comes first, then the rules of an attempt, and then the draft that this tab remembers.
-    let linked = untrack(|| page.activity()).sandbox().and_then(|sandbox| sandbox.typed_rule.clone());
-    if page.scenario().is_attempt() {
-        type_rules(page, linked);
-    } else {
-        type_rules(page, linked.or(work(page).get_untracked().draft));
-        forget_check(page);
-    }
-}
-
-/// Puts a draft into the fields and into the URL. Without one, the fields have the rules of the run.
-pub(super) fn type_rules(page: Page, draft: Option<String>) {
-    if untrack(|| page.activity()).sandbox().is_some_and(|sandbox| sandbox.typed_rule != draft) {
-        page.change_sandbox(|sandbox| sandbox.typed_rule.clone_from(&draft));
-    }
-    if work(page).with_untracked(|work| work.draft != draft) {
-        work(page).update(|work| work.draft = draft);
-        forget_check(page);
-    }
-}
-
-fn forget_check(page: Page) {
-    work(page).update(|work| {
-        work.says = Text::default();
-        work.guess = None;
-        work.shows_other = false;
-    });
-}
-
-/// Returns the draft in the fields, and subscribes to it.
-fn watch_draft(page: Page) -> String {
-    page.version.track();
-    work(page).with(|work| work.draft.clone()).unwrap_or_else(|| draft_of(&page.scenario()))
-}
-
-/// Returns true if the open run has the rules of a draft.
-fn is_in_run(page: Page, draft: &str) -> bool {
-    let run = page.scenario();
-    read_draft(&run.rules_to_write, draft).is_ok_and(|written| written == run.written_rules())
-}
-
-/// Lets the fields follow a change of the rules that comes from elsewhere, such as the Rules tab or Undo.
-fn follow_run(page: Page) {
-    let visit = page.visit.get_untracked();
-    let mut known = page.scenario().written_rules();
-    react(move || {
-        page.version.track();
-        let written = page.scenario().written_rules();
-        // Another place brings its own draft.
-        if written == known || page.visit.get_untracked() != visit {
-            return;
-        }
-        known = written;
-
-        let Work { draft, shows_other, .. } = work(page).get_untracked();
-        if !shows_other && draft.is_some_and(|draft| !is_in_run(page, &draft)) {
-            type_rules(page, None);
-        }
-    });
-}
-
-/// Returns the verdict, and subscribes to it.
-fn watch_verdict(page: Page) -> Verdict {
-    page.version.track();
-    let Work { draft, says, shows_other, .. } = work(page).get();
-    let run = page.scenario();
-
-    if let Some(Err(mistake)) = draft.as_ref().map(|draft| read_draft(&run.rules_to_write, draft)) {
-        return Verdict { says: mistake, is_right: false };
-    }
-    if shows_other || draft.is_some_and(|draft| !is_in_run(page, &draft)) {
-        return Verdict { says, is_right: shows_other };
-    }
-
-    let of_run = with_attempt(page, |attempt| verdict_of(attempt, &run)).unwrap_or_default();
-    let is_outdated = says == texts::RIGHT && !of_run.is_right;
-    if says.is_empty() || is_outdated { of_run } else { Verdict { says, ..of_run } }
-}
-
-fn verdict_of(attempt: &Attempt, run: &Scenario) -> Verdict {
-    if let Some(says) = attempt.right_rules() {
-        return Verdict { says, is_right: true };
-    }
-
-    let says = match attempt.at(Time::ZERO) {
-        // The card of the condition says it.
-        _ if !run.goals.is_empty() => None,
-        Some(_) if attempt.start().is_none() => {
-            Some(Text::sentences([exercise_text::OTHER.into(), exercise_text::OPEN_AGAIN.into()]))
-        }
-        Some(_) if !run.is_intact() => Some(texts::OTHER_RUN.into()),
-        Some(standing) => Some(standing.says()),
-        // The given rule is no answer of the reader.
-        None if run.is_attempt() => attempt.wrong_rule(),
-        None => None,
-    };
-    Verdict { says: says.unwrap_or_default(), is_right: false }
-}
 
 /// The card, if the open run asks for rules. An embed has it only in the layout of an exercise.
 #[component]
 pub fn RuleTaskCard() -> impl IntoView {
     let page = use_page();
-    let has_room = move || !page.is_embed || (page.layout.get() == Layout::Exercise && !page.embed_options.readonly);
-    let has_task = move || has_room() && page.watch(|playback| !playback.scenario().rules_to_write.is_empty());
-    view! { <When holds=has_task>{COURSE.view(|course| (course.rule_task)())}</When> }
+    view! { <When holds=move || has_task(page)>{CARDS.view(|course| (course.rule_task)())}</When> }
 }
 
 /// The task, and the reader's work on it.
 #[component]
 pub(super) fn RuleTask() -> impl IntoView {
     let page = use_page();
-    let task = Memo::new(move |_| {
-        page.version.track();
-        page.library_scenario.track();
-        Task::of(page)
-    });
+    let task = watch_task(page);
 
     let card = move || {
         page.visit.track();
@@ -223,9 +47,7 @@ pub(super) fn RuleTask() -> impl IntoView {
 #[component]
 fn TaskParts(task: Task) -> impl IntoView {
     let page = use_page();
-    let Task { digest, rules, has_goals, step } = task;
-    resume(page, digest);
-    follow_run(page);
+    let Task { digest: _, rules, has_goals, step } = task;
 
     let verdict = Memo::new(move |_| watch_verdict(page));
     let is_right = Memo::new(move |_| verdict.with(|verdict| verdict.is_right));
@@ -404,84 +226,4 @@ fn RuleWords(rules: Vec<Rule>) -> impl IntoView {
             {rules.into_iter().map(list).collect_view()}
         </div>
     }
-}
-
-/// Checks the draft once the search has been downloaded, unless it has a mistake.
-fn check_draft(page: Page) {
-    let draft = untrack(|| watch_draft(page));
-    type_rules(page, Some(draft.clone()));
-    let Ok(written) = read_draft(&page.scenario().rules_to_write, &draft) else { return };
-
-    let is_current = still_current(page);
-    TOOLS.with(move |tools| {
-        if is_current() {
-            (tools.check_rules)(page, written);
-        }
-    });
-}
-
-/// Returns a function that tells whether the reader has neither left nor typed since, during a download or a search.
-pub(super) fn still_current(page: Page) -> impl Fn() -> bool {
-    let state = move || (page.visit.get_untracked(), work(page).with_untracked(|work| work.draft.clone()));
-    let before = state();
-    move || state() == before
-}
-
-/// Shows that the rules are right, or a run in which one of them fails.
-pub(super) fn check(page: Page, written: Vec<EditedRule>) {
-    let Some(exercise) = exercise(page) else { return };
-    let wrong = first_wrong_rule(&written).map(|(rule, difference)| (rule.clone(), difference));
-
-    // The run has the reader's steps towards a condition, so it stays.
-    if !exercise.goals.is_empty() {
-        let Scenario { bugs, rules, .. } = Scenario::clone(&page.scenario()).with_rules(&written);
-        page.apply(Edit::Rules { bugs, rules });
-        return announce(page, wrong.map_or(texts::RIGHT.into(), |(_, difference)| difference));
-    }
-
-    let Some((wrong, difference)) = wrong else {
-        let step = Step::of(page);
-        if let Some(step) = &step {
-            progress::add(step.name);
-        }
-        announce(page, texts::RIGHT.into());
-        work(page).update(|work| work.hints = 0);
-        let has_next = step.is_some_and(|step| !step.is_last());
-        return show(
-            page,
-            attempt_with(&exercise, &written),
-            Time::ZERO,
-            if has_next { step_view::NEXT } else { SHARE },
-        );
-    };
-
-    announce(page, texts::SEARCHING.into());
-    let is_current = still_current(page);
-    rule_failure::find(page, vec![wrong], move |failure| {
-        if !is_current() {
-            return;
-        }
-
-        let (result, run, at) = match failure {
-            Failure::Violates(run) => (texts::VIOLATES, counterexample(&exercise, &written, run), Time::ZERO),
-            Failure::Stalls(run, end) => (texts::STALLS, counterexample(&exercise, &written, run), end),
-            Failure::None => (texts::NO_RUN, attempt_with(&exercise, &written), Time::ZERO),
-        };
-        announce(page, Text::sentences([difference, result.into()]));
-        show(page, run, at, FIELD);
-    });
-}
-
-fn announce(page: Page, says: Text) {
-    page.announcement.set(says.clone());
-    work(page).update(|work| {
-        work.says = says;
-        work.shows_other = false;
-    });
-}
-
-/// Opens a run of the exercise at the time `at`, and moves the focus. The run plays if `at` is 0.
-pub(super) fn show(page: Page, run: OpenRun, at: Time, focus: &'static str) {
-    page.open_run(run, at, at == Time::ZERO);
-    host::focus_soon(focus);
 }

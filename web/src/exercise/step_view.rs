@@ -2,70 +2,24 @@
 //! and after a right rule the question in which run a *nearly right* rule fails.
 
 use leptos::prelude::*;
-use raft_core::Time;
-use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::Scenario;
 
-use super::rule_task::{choices, counterexample, draft_of, read};
+use super::rule_task::choices;
 use super::rule_text as texts;
-use super::rule_view::{self, still_current, work};
-use super::view::built_in;
+use super::rule_work::work;
+use super::step::{NEXT, Step, exercise, leave, show_failure};
 use crate::components::done_sign::DoneSign;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
-use crate::state::learning::course::{Chapter, Course, Nearly};
+use crate::state::learning::course::{Chapter, Nearly};
 use crate::state::learning::quiz::Mark;
-use crate::state::learning::rule_failure::{self, Failure};
 use crate::state::learning::rule_step::go;
 use crate::state::learning::{progress, quiz_text};
-use crate::state::page::{Page, use_page};
-use crate::state::place::activity::Layout;
-use crate::state::run::open_run::Role;
+use crate::state::page::use_page;
 use crate::text::language::{authored, t};
-
-/// The button that opens the next step.
-pub(super) const NEXT: &str = "rule-next";
 
 /// Must equal the number of hints that each step has in the course.
 const HINTS_PER_STEP: usize = 3;
-
-/// A step of the course.
-#[derive(Clone, PartialEq)]
-pub(super) struct Step {
-    /// The name of its scenario.
-    pub name: &'static str,
-    pub chapter: Chapter,
-    /// Its number, from 1.
-    number: usize,
-    /// The number of all steps.
-    count: usize,
-}
-
-impl Step {
-    /// Returns the step to which the open run belongs.
-    pub fn of(page: Page) -> Option<Step> {
-        exercise(page)?;
-        let name = page.library_scenario.get_untracked()?;
-        let course = Course::rules();
-        let number = course.number(name)?;
-        Some(Step { name, chapter: course.chapter(number)?.clone(), number, count: course.chapters.len() })
-    }
-
-    pub fn is_last(&self) -> bool {
-        self.number == self.count
-    }
-}
-
-/// Returns the exercise of the open step. A copy that the user has edited is an exercise of its own.
-pub(super) fn exercise(page: Page) -> Option<Scenario> {
-    let step = built_in(page)?.scenario;
-    let is_unedited = page.read(|playback| match playback.role() {
-        Role::Reader => true,
-        Role::Student(exercise) => exercise.given_line() == step.given_line(),
-        Role::Author => false,
-    });
-    (is_unedited && !page.is_embed && !step.rules_to_write.is_empty()).then_some(step)
-}
 
 /// The name of a step, its children, and the ways to other steps.
 #[component]
@@ -109,18 +63,6 @@ pub(super) fn StepHead(step: Step, is_right: Memo<bool>, children: Children) -> 
             {next}
             <CloseButton name=texts::LEAVE close=move || leave(page) />
         </div>
-    }
-}
-
-/// Closes the step. The layout with all tools keeps its run as a plain exercise, and any other returns to the home
-/// page.
-fn leave(page: Page) {
-    match page.layout.get_untracked() {
-        Layout::Tools => page.change_sandbox(|sandbox| {
-            sandbox.library_scenario = None;
-            sandbox.typed_rule = None;
-        }),
-        _ => _ = page.go(Place::Start),
     }
 }
 
@@ -209,26 +151,6 @@ fn GuessButton(run: String, is_right: bool) -> impl IntoView {
             {move || t(quiz_text::sign(mark()))}
         </button>
     }
-}
-
-/// Opens a run in which an expression for the step's rule fails, and keeps the step open.
-fn show_failure(page: Page, expression: &str) {
-    let Some(exercise) = exercise(page) else { return };
-    let Ok(edited) = read(exercise.rules_to_write[0], expression) else { return };
-
-    // The field keeps the right rule.
-    if work(page).with_untracked(|work| work.draft.is_none()) {
-        work(page).update(|work| work.draft = Some(draft_of(&page.scenario())));
-    }
-    let is_current = still_current(page);
-    rule_failure::find(page, vec![edited.clone()], move |failure| {
-        if is_current()
-            && let Failure::Violates(run) | Failure::Stalls(run, _) = failure
-        {
-            work(page).update(|work| work.shows_other = true);
-            rule_view::show(page, counterexample(&exercise, &[edited], run), Time::ZERO, NEXT);
-        }
-    });
 }
 
 /// The button that shows the next hint. After the last one, it begins again.

@@ -1,38 +1,30 @@
 //! The card of an exercise below the picture: its task, the link to hand in when the goal is reached, or an action that
 //! is not allowed.
 
-use std::cell::RefCell;
-
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::recognition::exercise_by_title;
+use raft_sim_scenario::parse;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Scenario, parse};
 
-use super::chunks::COURSE;
-use super::hand_in::BuiltIn;
+use super::current::{built_in, has_card, start_over, with_attempt};
+use super::view_chunks::CARDS;
 use super::writing_view::MomentCaption;
-use super::{Attempt, Standing, is_about, rule_view, text as texts};
+use super::{Attempt, Standing, is_about, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::components::reference_view::with_references;
 use crate::dom::copy_and_save::{COPIED, copy};
 use crate::dom::flow::{Anew, When};
-use crate::host::{self, loading, scheduler};
+use crate::host::{loading, scheduler};
 use crate::signal::react;
 use crate::state::keymap::Command;
-use crate::state::learning::rule_step;
 use crate::state::page::{Dialog, Page, use_page};
 use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
-use crate::state::run::open_run::{OpenRun, Role};
+use crate::state::run::open_run::Role;
 use crate::state::sharing::link_base;
-use crate::state::sharing::shared_run::Shared;
 use crate::text::language::t;
-
-/// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.
-#[derive(Default)]
-struct CurrentAttempt(RefCell<Option<Attempt>>);
 
 /// The state of the exercise at the present moment.
 #[derive(Clone, PartialEq)]
@@ -47,32 +39,11 @@ struct Status {
     can_start_over: bool,
 }
 
-/// Returns true if the open run has a condition to reach, and subscribes to that. Rules have a card of their own.
-pub fn has_card(page: Page) -> bool {
-    page.watch(|playback| !playback.scenario().goals.is_empty())
-}
-
 /// The card of the open scenario, if it is an exercise.
 #[component]
 pub fn ExerciseCard() -> impl IntoView {
     let page = use_page();
-    view! { <When holds=move || has_card(page)>{COURSE.view(|course| (course.attempt)())}</When> }
-}
-
-/// Returns the meaning of the link to the open run, if that is an exercise. The tools come after the judge's chunk, so
-/// their dialogs always get an answer.
-pub fn shared(page: Page) -> Option<Shared> {
-    (COURSE.get()?.shared)(page)
-}
-
-pub(super) fn judge_link(page: Page) -> Option<Shared> {
-    with_attempt(page, |attempt| attempt.shared(built_in(page).as_ref()))
-}
-
-/// Returns the scenario of the library from which the open run comes.
-pub(super) fn built_in(page: Page) -> Option<BuiltIn> {
-    let name = page.library_scenario.get_untracked()?;
-    Some(BuiltIn { name, scenario: parse(page.shipped(name)?.text).ok()?.scenario })
+    view! { <When holds=move || has_card(page)>{CARDS.view(|course| (course.attempt)())}</When> }
 }
 
 /// The card with the task of an exercise, or with its result.
@@ -116,30 +87,6 @@ pub(super) fn AttemptCard() -> impl IntoView {
     view! { <Anew view=card /> }
 }
 
-/// Reads the attempt of the open run, which is graded anew if it has changed. Returns `None` outside an exercise.
-pub(super) fn with_attempt<T>(page: Page, read: impl FnOnce(&Attempt) -> T) -> Option<T> {
-    update_attempt(page);
-    page.state::<CurrentAttempt>().0.borrow().as_ref().map(read)
-}
-
-fn update_attempt(page: Page) {
-    let run = page.scenario();
-    let CurrentAttempt(current) = page.state();
-    if current.borrow().as_ref().is_some_and(|attempt| attempt.is_of(&run)) {
-        return;
-    }
-
-    let mut attempt = match current.take() {
-        Some(previous) => previous.follow(&run),
-        None => Attempt::of(&run),
-    };
-    if let Some(attempt) = &mut attempt {
-        let begun = page.read(|playback| playback.role().exercise().map(|exercise| Scenario::clone(exercise)));
-        attempt.recall(begun.or_else(|| Some(built_in(page)?.scenario)));
-    }
-    current.replace(attempt);
-}
-
 /// Returns the state of the exercise, and subscribes to the present moment.
 fn watch_status(page: Page) -> Option<Status> {
     page.moment.track();
@@ -171,23 +118,10 @@ fn result_text(page: Page, standing: &Standing) -> Text {
 #[component]
 pub(super) fn StartOverButton(class: &'static str) -> impl IntoView {
     let page = use_page();
-    let start_over = move || {
-        let Some(scenario) = with_attempt(page, |attempt| attempt.start().cloned()).flatten() else { return };
-
-        // A new history entry lets the browser's Back button return to the attempt.
-        page.enter(untrack(|| page.activity()));
-        rule_view::type_rules(page, None);
-        let mut run = OpenRun::new(scenario.with_labels_of(&page.scenario()));
-        run.extras.role = page.read(|playback| playback.role().clone());
-        page.open_run(run, Time::ZERO, false);
-        page.change(Playback::show_readers_turn);
-        host::focus_soon(if untrack(|| has_card(page)) { "play" } else { rule_step::FIELD });
-    };
-
     let is_offered = !page.embed_options.readonly && page.layout.get_untracked() != Layout::Whiteboard;
     is_offered.then(|| {
         view! {
-            <button class=class on:click=move |_| scheduler::soon(start_over)>
+            <button class=class on:click=move |_| scheduler::soon(move || start_over(page))>
                 {t(texts::START_OVER)}
             </button>
         }

@@ -17,7 +17,7 @@ use crate::host;
 use crate::state::page::tasks::Task;
 use crate::state::page::{Model, Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::workspace::side_panel::EVENT_LIST;
+use crate::state::workspace::EVENT_LIST;
 use crate::text::language::t;
 
 /// The time limits to choose from, in seconds.

@@ -6,11 +6,10 @@
 
 use std::cell::{Cell, RefCell};
 
-use leptos::prelude::*;
 use raft_sim_classroom::game::{Game, Hint, Hints, Move};
 
 use crate::host::scheduler::{self, Job};
-use crate::signal::SetIfNew as _;
+use crate::signal::*;
 use crate::state::page::Page;
 
 static SEARCH: Job = Job::idle();

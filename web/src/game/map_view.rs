@@ -1,6 +1,5 @@
 //! The map: all levels with the player's wins, or with those in a link.
 
-use std::cell::Cell;
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -10,6 +9,7 @@ use raft_sim_classroom::level::Level;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario::text;
 
+use super::linked_solutions::LinkedSolutions;
 use super::share_view::SolutionsField;
 use super::{link, table, text as texts};
 use crate::components::modal::Modal;
@@ -17,24 +17,7 @@ use crate::dom::flow::Anew;
 use crate::host;
 use crate::state::page::{Page, use_page};
 use crate::state::place::activity::EXERCISES_SECTION;
-use crate::text::common;
 use crate::text::language::{authored, t};
-
-/// The solutions in the link that opens the map.
-#[derive(Default)]
-struct LinkedSolutions(Cell<Option<Solutions>>);
-
-/// Lets the next map show the solutions in a link. Returns false if the link has an error.
-pub fn take_link(page: Page, link: &str) -> bool {
-    match Solutions::read(link) {
-        Ok(solutions) => page.state::<LinkedSolutions>().0.set(Some(solutions)),
-        Err(why) => {
-            page.show_error(texts::NO_LINK, common::error(why), "");
-            return false;
-        }
-    }
-    true
-}
 
 /// A level, with its won game if the solutions have one.
 struct MapEntry {

@@ -2,12 +2,10 @@
 //!
 //! The rules of the game are in `raft_sim_classroom::game`. A release loads this code only for a level.
 
+pub(crate) mod linked_solutions;
 pub mod text;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod link;
-#[cfg(target_arch = "wasm32")]
 mod hint;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod table;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;

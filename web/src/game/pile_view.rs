@@ -12,9 +12,9 @@ use raft_sim_scenario::text::Text;
 
 use super::board_view::play;
 use super::hint::suggested;
-use super::table::{table, with_game};
+use super::table::{close_pile, table, with_game};
 use super::text as texts;
-use crate::components::board::{MessageWords, PileActions, pile_id, pixels, row};
+use crate::components::board::{MessageWords, PileActions, pixels, row};
 use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::events::on_window;
@@ -53,12 +53,6 @@ fn is_suggested(page: Page, pile: &WaitingPile) -> bool {
 /// Returns the sender and the receiver of a pile, if both are servers.
 fn link_of(pile: &WaitingPile) -> Option<(ServerId, ServerId)> {
     pile.from.server().zip(pile.to.server())
-}
-
-/// Closes the messages of a link, and returns the focus to their pile.
-pub(super) fn close(page: Page, (from, to): (ServerId, ServerId)) {
-    host::focus(&pile_id(Place::Server(from), Place::Server(to)));
-    table(page).pile.set(None);
 }
 
 /// The card with the messages of the open pile.
@@ -142,7 +136,7 @@ fn PileCard(from: ServerId, to: ServerId, messages: Vec<WaitingMessage>) -> impl
             <div class="pile-card" role="dialog" aria-labelledby="pile-title">
                 <div>
                     <b id="pile-title">{t(texts::link(from, to))}</b>
-                    <CloseButton name=texts::CLOSE_PILE close=move || close(page, (from, to)) />
+                    <CloseButton name=texts::CLOSE_PILE close=move || close_pile(page, (from, to)) />
                 </div>
                 {is_down.then(|| view! { <p>{t(texts::is_down(to))}</p> })}
                 {button(talk, texts::talk(from, to), Callback::new(move |next| play(page, next, to)))}

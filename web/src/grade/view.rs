@@ -15,7 +15,7 @@ use super::grading::{ALL_LEVELS, Grading, Task};
 use super::homework_view::HomeworkResults;
 use super::results_view::ExerciseResults;
 use super::text as texts;
-use crate::components::modal::{MissingContent, Modal};
+use crate::components::modal::Modal;
 use crate::dom::dropped::{Located, entries, files};
 use crate::dom::fields::{Labelled, PasteField, SubmitButton};
 use crate::dom::flow::{Each, When};
@@ -24,7 +24,7 @@ use crate::dom::version_cards::StorageWarning;
 use crate::signal::{WithSome as _, react};
 use crate::state::learning::exam::ChosenExam;
 use crate::state::learning::homework::AssignedLevels;
-use crate::state::page::{Page, use_page};
+use crate::state::page::{MissingContent, Page, use_page};
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 

@@ -14,7 +14,8 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::marks::Columns;
 
-use super::{Known, Quorum, Safety, safety, text as texts};
+use super::commands::{indexes_in, safety_in};
+use super::{Known, Quorum, text as texts};
 use crate::dom::browser;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::geometry::draw;
@@ -145,16 +146,6 @@ fn draw_fog(path: &mut String, frame: &Frame, known: &Known<'_>, now: Time) {
         let (top, bottom) = (y - row_height / 2.0, y + row_height / 2.0);
         draw(path, &[("M", left), (" ", top), ("H", right), ("V", bottom), ("H", left)], "z");
     }
-}
-
-/// Returns the indexes that have a column, and the one that gets a column next.
-fn indexes_in(columns: Columns) -> impl Iterator<Item = u64> {
-    columns.indexes().chain([columns.first + columns.count])
-}
-
-/// Returns the durability of the entries in these columns.
-pub fn safety_in(world: &World, columns: Columns) -> Vec<Safety> {
-    indexes_in(columns).flat_map(|index| safety(world, Index(index))).collect()
 }
 
 /// Returns the number of copies for each column. Of several entries at one index, it is that of the most durable one.

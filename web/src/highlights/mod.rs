@@ -7,6 +7,7 @@
 //! The answers are plain data. `text` describes them, `view` shows that text in a panel, and `marks` draws them into
 //! the pictures.
 
+pub(crate) mod commands;
 mod quorum;
 mod commit;
 mod knowledge;

@@ -16,7 +16,7 @@ pub use super::current::downloads::{
 use super::{of_document, scheduler};
 use crate::signal::*;
 
-/// A part of the code that loads on demand. `app/chunk_contents.rs` lists the tables of each.
+/// A part of the code that loads on demand. `app/view_chunk_contents.rs` lists the tables of each.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Chunk {
     /// The lessons with their texts, exercises, and the course "Write Raft".
@@ -67,7 +67,7 @@ impl Chunk {
 /// CARDS.with(move |cards| (cards.open)(page));
 /// ```
 ///
-/// The table's `link` must be called in `app/chunk_contents.rs`, and nowhere else.
+/// The table's `link` must be called in `app/view_chunk_contents.rs`, and nowhere else.
 macro_rules! split_points {
     ($(#[$about:meta])* $vis:vis static $lazy:ident: $table:ident in $chunk:ident {
         $($name:ident: $signature:ty = $function:expr;)*
@@ -185,7 +185,7 @@ impl<T: Sync> Lazy<T> {
     }
 
     fn download(&'static self, purpose: Purpose, then: Box<dyn FnOnce(&'static T)>) {
-        let arrived = move || then(self.get().expect("app/chunk_contents.rs links each table with its chunk"));
+        let arrived = move || then(self.get().expect("app/view_chunk_contents.rs links each table with its chunk"));
         load_chunk(self.chunk, purpose, Box::new(arrived));
     }
 }

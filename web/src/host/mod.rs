@@ -25,7 +25,9 @@ use self::browser as current;
 #[cfg(not(target_arch = "wasm32"))]
 use self::memory as current;
 
-pub use self::current::focus::{focus, focus_first_in, focus_found, focus_in_place, has_element, scroll_to_top};
+pub use self::current::focus::{
+    focus, focus_first_in, focus_found, focus_in_place, has_element, scroll_into_view, scroll_to_top,
+};
 pub use self::current::history::{
     entry_state, fragment, here, parse_url, published, query, set_title, url_without_fragment, write_entry,
 };

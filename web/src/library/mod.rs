@@ -7,7 +7,6 @@ pub mod text;
 mod titles;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod left_place;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod related_view;

@@ -25,7 +25,7 @@ use crate::state::page::tasks::Task;
 use crate::state::page::{Dialog, Page, use_page};
 use crate::state::place::activity::Layout;
 use crate::state::run::own_cluster;
-use crate::state::workspace::side_panel::PROGRAM;
+use crate::state::workspace::PROGRAM;
 use crate::text::language::{in_language, t, verbatim};
 
 /// The question of the reader, and the offers of the page.
@@ -248,7 +248,7 @@ fn reveal_row(field: &str, index: usize) {
 pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
     let text = inquiry.with_untracked(|inquiry| inquiry.text.clone());
     if page.layout.get_untracked() == Layout::Library {
-        left_place::remember(page, Exit::Search(text.clone()));
+        left_place::remember(page, browser::root().scroll_top(), Exit::Search(text.clone()));
     }
 
     // A pasted log can contain the numbers of the reader's cluster, with which the form "Your cluster" then starts.

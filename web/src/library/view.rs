@@ -103,7 +103,7 @@ pub fn LibraryPage(
     let remember_link = move |event: MouseEvent| {
         let link = browser::target(&event).and_then(|target| browser::closest(&target, "a"));
         if let Some(href) = link.and_then(|link| link.get_attribute("href")) {
-            left_place::remember(page, Exit::Link(href));
+            left_place::remember(page, browser::root().scroll_top(), Exit::Link(href));
         }
     };
 

@@ -8,12 +8,14 @@ use raft_sim_scenario::text::Text;
 use super::seeds_view::SeedsSection;
 use super::table::{Row, Section};
 use super::text as texts;
+use crate::components::panel::Panel;
 use crate::dom::copy_and_save::save_file;
 use crate::dom::flow::{Each, When};
 use crate::dom::widgets::Expander;
 use crate::signal::WithSome as _;
 use crate::state::page::use_page;
-use crate::state::workspace::side_panel::{Panel, PanelId, scroll_to_top};
+use crate::state::workspace::PanelId;
+use crate::state::workspace::side_panel::scroll_to_top;
 use crate::text::language::{t, verbatim};
 
 /// The panel, as `app/side_panel.rs` lists it.

@@ -1,13 +1,15 @@
 //! The reader's own Raft, written in the page: the results of its tests. `view` has the panel, and `script` runs
 //! the program.
 
+pub(crate) mod session;
 #[cfg(target_arch = "wasm32")]
 pub mod view;
 #[cfg(target_arch = "wasm32")]
 pub mod script;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod stored;
 pub mod text;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod stored_view;
 
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::stages;

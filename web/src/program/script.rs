@@ -6,30 +6,26 @@
 //!
 //! The code comes only from this editor, from a file that the reader opens in it, and from the storage of the browser.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
-use js_sys::{Array, Function, Promise};
+use js_sys::{Array, Function};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Element, File};
-use raft_core::Time;
 use raft_sim_scenario::text::Text;
-use wasm_bindgen_futures::JsFuture;
 
-use super::{Playing, Test, result_without_failure, stored, text as texts};
+use super::session::{Editor, Request, explain, forget, say, state, update_missing_file};
+use super::{Test, result_without_failure, stored, stored_view, text as texts};
 use crate::dom::copy_and_save::save_file;
-use crate::dom::{browser, js, lazy_script, text_file};
+use crate::dom::{js, lazy_script, text_file};
 use crate::host::{self, scheduler};
 use crate::signal::SetIfNew as _;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
 use crate::state::workspace::PROGRAM;
 use crate::text::language::t;
-
-/// The script with the editor and the worker.
-const SCRIPT: &str = "program/program.js";
 
 /// The time without typing before the program plays again.
 const DEBOUNCE_MILLIS: u64 = 400;
@@ -38,110 +34,21 @@ const MAX_FILE_BYTES: f64 = 1_000_000.0;
 
 type JsCallback = Closure<dyn FnMut(JsValue)>;
 
-/// The state of the editor's files.
-#[derive(Clone, PartialEq, Eq, Default)]
-pub(super) enum Editor {
-    #[default]
-    Loading,
-    Ready,
-    /// This file did not load.
-    NotLoaded(String),
-    /// The page was built without Node.js. The value is the command that installs it, or empty.
-    NeedsNode(String),
-}
-
-/// The work that the worker is asked to do.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Request {
-    Play,
-    Test,
-}
-
-/// The reader's program, with its editor and its tests.
+/// The functions that the page and the script have given each other. JavaScript cannot call a dropped closure.
 #[derive(Default)]
-pub(super) struct ProgramState {
-    pub(super) editor: RwSignal<Editor>,
-    /// The file of the worker that did not load, and the request that failed because of it.
-    pub(super) missing_file: RwSignal<Option<(String, Request)>>,
-    /// The servers of the run; `None` until the reader has started a program.
-    pub(super) servers: RwSignal<Option<Playing>>,
-    pub(super) tests: RwSignal<Vec<Test>>,
-    pub(super) is_testing: RwSignal<bool>,
-    /// True if the code has changed since the tests started.
-    pub(super) outdated: RwSignal<bool>,
-    /// The message about the editor or the tests.
-    pub(super) status: RwSignal<Text>,
-    /// The reason why the program cannot run.
-    pub(super) error: RwSignal<String>,
-    code: RefCell<String>,
-    /// Increases with each change of the code, so that an older timer has no effect.
-    edit_count: Cell<u64>,
+struct Callbacks {
     /// The script's function that ends the tests.
     stop_tests: RefCell<Option<Function>>,
-
-    // These are kept because JavaScript cannot call a dropped closure.
     on_test_message: RefCell<Option<JsCallback>>,
     on_code: RefCell<Option<JsCallback>>,
 }
 
-/// True if [`ProgramState::status`] has a message. [`say`] sets it, and [`forget`] clears it.
-#[derive(Default)]
-struct HasStatus(Cell<bool>);
-
-pub(super) fn state(page: Page) -> &'static ProgramState {
+fn callbacks(page: Page) -> &'static Callbacks {
     page.state()
-}
-
-/// Explains beside the code why the program cannot run. An empty text removes the explanation. Returns false if the
-/// panel is closed.
-pub fn explain(page: Page, why: &str) -> bool {
-    if !why.is_empty() {
-        forget(page);
-    }
-    state(page).error.set_if_new(why.to_owned());
-    browser::by_id("program-code").is_some()
-}
-
-/// Says what happens to the program.
-pub fn say(page: Page, text: impl Into<Text>) {
-    page.state::<HasStatus>().0.set(true);
-    state(page).status.set_if_new(text.into());
-}
-
-/// Removes the message of [`say`], if there is one.
-pub fn forget(page: Page) {
-    if page.state::<HasStatus>().0.take() {
-        state(page).status.set(Text::default());
-    }
-}
-
-/// Names the servers of the run.
-pub fn show_servers(page: Page, servers: Playing) {
-    state(page).servers.set_if_new(Some(servers));
-}
-
-/// Plays a scenario with the program and returns the recording, or the reason why there is none. Returns `None` if the
-/// worker does not load.
-pub async fn play(page: Page, text: &str, until: Time) -> Option<String> {
-    let request = js::object(&[("code", code(page)), ("text", text.into()), ("until", (until.0 as f64).into())]);
-    let mut send = |resolve: Function, _reject| call(page, "run", vec![request.clone(), resolve.into()], |_| ());
-    let message = JsFuture::from(Promise::new(&mut send)).await.ok()?;
-
-    update_missing_file(page, &message, Request::Play);
-    string_field(&message, "recording").or_else(|| string_field(&message, "what"))
 }
 
 fn string_field(message: &JsValue, name: &str) -> Option<String> {
     js::get(message, name).as_string()
-}
-
-/// Shows the file that the worker lacks. Any other message of the worker removes this note.
-fn update_missing_file(page: Page, message: &JsValue, request: Request) {
-    let file = string_field(message, "file");
-    if file.is_some() {
-        forget(page);
-    }
-    state(page).missing_file.set_if_new(file.map(|file| (file, request)));
 }
 
 /// Returns the code of the editor, for the script.
@@ -149,27 +56,15 @@ fn code(page: Page) -> JsValue {
     state(page).code.borrow().as_str().into()
 }
 
-/// Takes the stored code as the program, even if the editor is closed. Returns false if there is none.
-pub fn use_stored_code(page: Page) -> bool {
-    let Some(code) = stored::initial_code(page) else { return false };
-    state(page).code.replace(code);
-    true
-}
-
 /// Calls a function of the script, which loads first. `then` gets its return value.
 fn call(page: Page, operation: &'static str, arguments: Vec<JsValue>, then: impl FnOnce(JsValue) + 'static) {
-    lazy_script::with(SCRIPT, "raftProgram", move |script| match script {
+    lazy_script::with_program(move |script| match script {
         Some(script) => {
             let arguments: Array = [operation.into()].into_iter().chain(arguments).collect();
             then(script.apply(&JsValue::NULL, &arguments).unwrap_or_default());
         }
-        None => state(page).editor.set(Editor::NotLoaded(SCRIPT.into())),
+        None => state(page).editor.set(Editor::NotLoaded(lazy_script::PROGRAM.into())),
     });
-}
-
-/// Returns the key of `raftlab play`, if this command serves the page.
-pub fn key() -> Option<String> {
-    browser::find("script[data-play]")?.get_attribute("data-play")
 }
 
 /// Repeats the request for which the worker did not load.
@@ -209,7 +104,7 @@ pub(super) fn show_editor(page: Page, host: &Element, code: Option<String>) {
 
     let label = t(texts::CODE);
     let arguments: Vec<JsValue> = vec![host.into(), code.into(), label.into(), on_code.as_ref().clone(), on_error];
-    state(page).on_code.replace(Some(on_code));
+    callbacks(page).on_code.replace(Some(on_code));
     call(page, "edit", arguments, |_| ());
 }
 
@@ -259,7 +154,7 @@ pub(super) fn open(page: Page, file: File) {
             return say(page, texts::NO_FILE);
         }
         match text_file::read(&file).await {
-            Ok(code) => stored::begin_code(page, Some(code)),
+            Ok(code) => stored_view::begin_code(page, Some(code)),
             Err(reason) => say(page, reason),
         }
     });
@@ -271,7 +166,7 @@ pub(super) fn replace(page: Page, code: Option<String>) {
 }
 
 pub(super) fn stop_tests(page: Page) {
-    if let Some(stop) = state(page).stop_tests.take() {
+    if let Some(stop) = callbacks(page).stop_tests.take() {
         let _ = stop.call0(&JsValue::NULL);
     }
     state(page).is_testing.set(false);
@@ -298,12 +193,12 @@ pub(super) fn start_tests(page: Page) {
     let request = js::object(&[("code", code(page)), ("tests", true.into())]);
     let on_message = Closure::new(move |message: JsValue| receive_test_message(page, &message));
     let arguments: Vec<JsValue> = vec![request, on_message.as_ref().clone()];
-    program.on_test_message.replace(Some(on_message));
-    call(page, "run", arguments, move |stop| _ = program.stop_tests.replace(stop.dyn_into().ok()));
+    callbacks(page).on_test_message.replace(Some(on_message));
+    call(page, "run", arguments, move |stop| _ = callbacks(page).stop_tests.replace(stop.dyn_into().ok()));
 }
 
 fn receive_test_message(page: Page, message: &JsValue) {
-    update_missing_file(page, message, Request::Test);
+    update_missing_file(page, string_field(message, "file"), Request::Test);
 
     let kind = string_field(message, "type");
     if kind.as_deref() == Some("test") {

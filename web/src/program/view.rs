@@ -4,19 +4,22 @@ use leptos::html;
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
-use super::script::{self, Editor, ProgramState, state};
-use super::stored::{self, StoredCodeCards};
-use super::{Playing, STAGES, Test, stage_result, text as texts};
+use super::session::{Editor, ProgramState, state};
+use super::stored_view::StoredCodeCards;
+use super::{Playing, STAGES, Test, script, stage_result, stored, text as texts};
+use crate::components::panel::Panel;
 use crate::components::reference_view::with_references;
 use crate::dom::browser;
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::{NotLoaded, OuterLink, Prose};
+use crate::host;
 use crate::signal::SetIfNew as _;
 use crate::state::keymap::Command;
 use crate::state::page::tasks::Task;
 use crate::state::page::use_page;
-use crate::state::workspace::side_panel::{PROGRAM, Panel, scroll_to_top};
+use crate::state::workspace::PROGRAM;
+use crate::state::workspace::side_panel::scroll_to_top;
 use crate::text::language::{t, verbatim};
 
 /// The panel, as `app/side_panel.rs` lists it. The browser stores the code for the page itself, like saved runs, so an
@@ -32,7 +35,7 @@ pub const PANEL: Panel = Panel {
 /// The panel about the reader's program.
 #[component]
 fn ProgramPanel() -> impl IntoView {
-    if script::key().is_some() {
+    if host::served_key().is_some() {
         view! { <PlayedProgram /> }.into_any()
     } else if browser::is_one_file() {
         view! {
@@ -185,7 +188,7 @@ fn ProgramBar() -> impl IntoView {
                 <input type="file" on:change=on_file(move |file| script::open(page, file)) />
                 {t(texts::OPEN)}
             </label>
-            <button on:click=move |_| super::stored::begin_code(page, None)>{t(texts::USE_TEMPLATE)}</button>
+            <button on:click=move |_| super::stored_view::begin_code(page, None)>{t(texts::USE_TEMPLATE)}</button>
         </fieldset>
     }
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Pair;
 use raft_sim_engine::world::event_log::Record;
@@ -11,14 +10,11 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::text as texts;
-use crate::dom::flow::Anew;
 use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
 use crate::host::scheduler::{self, Job};
-use crate::signal::SetIfNew as _;
-use crate::state::page::tasks::Task;
-use crate::state::page::{Page, use_page};
+use crate::signal::*;
+use crate::state::page::Page;
 use crate::text::common::moment;
-use crate::text::language::t;
 
 /// The number of events between two looks at the clock.
 const EVENTS_PER_PIECE: usize = 200;
@@ -27,19 +23,19 @@ const MIN_COMPARED: Time = Time::seconds(5);
 
 /// The result of the comparison.
 #[derive(Clone, PartialEq, Debug)]
-struct Change {
-    description: Text,
+pub(super) struct Change {
+    pub description: Text,
     /// `None` if the runs are equal, or differ in a hidden setup.
-    first_difference: Option<SeekTarget>,
+    pub first_difference: Option<SeekTarget>,
     /// The run before the change.
-    before: Arc<Scenario>,
+    pub before: Arc<Scenario>,
     /// The run after the change.
-    after: Arc<Scenario>,
+    pub after: Arc<Scenario>,
 }
 
 /// The position of a difference in the new run.
 #[derive(Clone, Copy, PartialEq, Debug)]
-enum SeekTarget {
+pub(super) enum SeekTarget {
     Event(u64),
     /// The new run has no record of its own there.
     Time(Time),
@@ -47,7 +43,7 @@ enum SeekTarget {
 
 /// The result for the last change of the rules.
 #[derive(Default)]
-struct LastChange(RwSignal<Option<Change>>);
+pub(super) struct LastChange(pub RwSignal<Option<Change>>);
 
 /// The comparison in progress.
 static COMPARISON: Job = Job::idle();
@@ -105,47 +101,10 @@ fn describe(page: Page, pair: &Pair, end: Time) -> (Text, Option<SeekTarget>) {
     (texts::first_difference(moment(divergence.at), sentence(old), sentence(new)), Some(target))
 }
 
-fn seek(page: Page, target: SeekTarget) {
+pub(super) fn seek(page: Page, target: SeekTarget) {
     page.pause();
     match target {
         SeekTarget::Event(event) => page.seek_event(event),
         SeekTarget::Time(time) => page.seek(time),
     }
-}
-
-/// The card with the first difference, with buttons that go there and that show both runs.
-#[component]
-pub fn FirstDifferenceCard() -> impl IntoView {
-    let page = use_page();
-    let LastChange(change) = page.state();
-
-    let seek_button = move |target: SeekTarget| {
-        view! { <button on:click=move |_| seek(page, target)>{t(texts::GO_TO_DIFFERENCE)}</button> }
-    };
-    let compare_button = move |branch: usize| {
-        let compare = move |_| _ = page.dispatch(Task::CompareBranch(branch));
-        view! { <button on:click=compare>{t(texts::COMPARE_RUNS)}</button> }
-    };
-
-    let card = move || {
-        let Change { description, first_difference, before, after } = change.get()?;
-
-        // The numbers of the event and of the branch hold only for this run and for this list of branches.
-        page.version.track();
-        page.branches.track();
-        if !page.scenario().eq_without_labels(&after) {
-            return None;
-        }
-        let branch = page
-            .read(|playback| playback.branches().iter().position(|branch| branch.scenario.eq_without_labels(&before)));
-
-        Some(view! {
-            <div class="run-warning" role="note">
-                <span>{t(description)}</span>
-                <div class="why-row">{first_difference.map(seek_button)} {branch.map(compare_button)}</div>
-            </div>
-        })
-    };
-
-    view! { <Anew view=card /> }
 }

@@ -1,9 +1,9 @@
 //! The list of Raft's rules, each of which a [`Bug`] switches off. Plain data; `view` shows it.
 
+pub(crate) mod panel;
 pub mod expressions;
 #[cfg(target_arch = "wasm32")]
 mod expressions_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod first_difference;
 mod violation;
 #[cfg(target_arch = "wasm32")]
@@ -55,3 +55,5 @@ pub fn switched(off: &[Bug], bug: Bug) -> Vec<Bug> {
 
 #[cfg(test)]
 mod tests;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod first_difference_view;

@@ -14,13 +14,12 @@ use super::expressions_view::{self, ExpressionList};
 use super::title_text::title;
 use super::{effect, is_found, rules_of, switched, text as texts};
 use crate::components::built_in_only::has_programs;
+use crate::components::panel::Panel;
 use crate::components::reference_view::section_tag;
-use crate::dom::browser;
 use crate::dom::flow::When;
 use crate::dom::icons::DownIcon;
 use crate::dom::widgets::Expander;
 use crate::drawing::ClusterState;
-use crate::host;
 use crate::signal::react;
 use crate::state::keymap::Command;
 use crate::state::page::tasks::Task;
@@ -28,28 +27,9 @@ use crate::state::page::{Page, use_page};
 use crate::state::playback::Edit;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
-use crate::state::workspace::side_panel::{Panel, RULES as ID, scroll_to_top};
+use crate::state::workspace::RULES as ID;
+use crate::state::workspace::side_panel::scroll_to_top;
 use crate::text::language::{t, verbatim};
-
-/// Opens the list. The same key closes it.
-pub fn toggle(page: Page) {
-    if page.shows_panel(ID) {
-        return page.show_first_tab();
-    }
-
-    open(page);
-}
-
-/// Opens the list.
-pub fn open(page: Page) {
-    page.show_panel(ID);
-    scroll_to_top();
-    host::focus_soon("rule-search");
-    // In a narrow embed, the list is further down.
-    if page.is_embed {
-        browser::reveal("#tab-rules");
-    }
-}
 
 /// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`RulesPanel`].
 pub const fn panel(view: fn() -> AnyView) -> Panel {

@@ -48,7 +48,7 @@ pub fn RulesOffBanner() -> impl IntoView {
 
         let text = common::rules_off(&bugs).or_else(|| common::rules_edited(&edited))?;
         let brief = common::rules_in_brief(&bugs, &edited);
-        let open = move |_| super::view::open(page);
+        let open = move |_| super::panel::open(page);
         Some(view! {
             <div class="rules-off" role="note">
                 <b aria-hidden="true">"⚠"</b>

@@ -2,12 +2,12 @@
 //!
 //! The user has either *edited* a run or only *watched* it. A watched run never replaces another run that was edited.
 
-use leptos::prelude::*;
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::{format, parse};
 
 use crate::host::storage::{self, Refusal};
+use crate::signal::*;
 use crate::state::learning::chapter_link;
 use crate::state::page::Page;
 use crate::state::run::open_run::{Extras, Role, Servers};

@@ -1,21 +1,19 @@
 //! The saved runs as plain data. `json` has the text form of a [`SavedRunList`], and `store` keeps it in the browser.
 //! `backup` adds all other work to the exported file.
 
+pub(crate) mod last_run;
 mod json;
 mod checked_runs;
 mod extras;
 pub mod merge;
-#[cfg(target_arch = "wasm32")]
 mod backup;
 mod raw_json;
 pub(crate) mod saved_branch;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod autosave;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod offer_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod store;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod stories_view;

@@ -2,13 +2,13 @@
 
 use std::cell::RefCell;
 
-use js_sys::Date;
 use raft_sim_classroom::whiteboard::StoredStory;
 use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::{CheckedRuns, MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
+use crate::host;
 use crate::host::storage::{self, Refusal};
 use crate::state::page::Page;
 
@@ -194,8 +194,14 @@ pub fn load_story(page: Page, id: &str) -> Option<StoredStory> {
 /// version and tries again.
 pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Result<(), Text> {
     let StoredStory { link, draft, .. } = story.clone();
-    let run =
-        SavedRun { name: clean(name), at: Date::now() as u64, link, id: Some(id.into()), draft, ..SavedRun::default() };
+    let run = SavedRun {
+        name: clean(name),
+        at: host::unix_millis(),
+        link,
+        id: Some(id.into()),
+        draft,
+        ..SavedRun::default()
+    };
     if !story.is_readable() || decode(&run.own_link()).is_err() {
         return Err(text!("It is too long for a link."));
     }

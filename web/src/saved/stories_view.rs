@@ -11,7 +11,8 @@ use crate::host::storage;
 use crate::signal::{SetIfNew as _, react};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Dialog, use_page};
-use crate::text::language::{self, t};
+use crate::text::language::t;
+use crate::text::language_choice;
 
 /// The number of stories in the short list. The dialog has all.
 const MAX_LISTED: usize = 3;
@@ -19,7 +20,7 @@ const MAX_LISTED: usize = 3;
 /// Returns the time at which a run was saved, in the language of the page.
 pub(super) fn time_of(run: &SavedRun) -> String {
     let when = Date::new(&JsValue::from_f64(run.at as f64));
-    when.to_locale_string(&language::tag(), &JsValue::UNDEFINED).as_string().unwrap_or_default()
+    when.to_locale_string(&language_choice::tag(), &JsValue::UNDEFINED).as_string().unwrap_or_default()
 }
 
 /// The list, which disappears once the new story is saved.

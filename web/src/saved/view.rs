@@ -5,7 +5,6 @@
 
 use std::cell::{Cell, RefCell};
 
-use js_sys::Date;
 use leptos::prelude::*;
 use leptos::web_sys::{File, KeyboardEvent};
 use raft_sim_engine::share_link::decode;
@@ -188,7 +187,7 @@ impl DialogState {
 
         let extras = self.page.read(|playback| playback.open_run().extras);
         let branch_count = extras.branches.len();
-        let run = SavedRun { name, at: Date::now() as u64, ..SavedRun::of(link, extras) };
+        let run = SavedRun { name, at: host::unix_millis(), ..SavedRun::of(link, extras) };
         let dropped_branches = branch_count - run.branches.len();
 
         storage::ask_to_persist();
@@ -199,7 +198,7 @@ impl DialogState {
     }
 
     fn copy(self, run: &SavedRun) {
-        let mut copy = SavedRun { at: Date::now() as u64, ..run.clone() };
+        let mut copy = SavedRun { at: host::unix_millis(), ..run.clone() };
         copy.rename(&t(texts::copy_of(&run.name)));
 
         self.change(move |list| match list.add(copy.clone()) {

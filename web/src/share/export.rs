@@ -25,6 +25,7 @@ use crate::state::page::{Page, use_page};
 use crate::state::playback::{LOOKAHEAD, Playback};
 use crate::state::sharing::link_base;
 use crate::text::language::{self, t};
+use crate::text::language_choice;
 
 /// The maximum number of events for an export on the page, which is that of the viewer. `raftlab` has no such limit.
 pub const MAX_EVENTS: usize = MAX_STORY_EVENTS as usize;
@@ -98,14 +99,14 @@ const FORMATS: [Format; 16] = [
     Format::new(
         texts::REPORT,
         "-report.html",
-        Kind::Whole(|story, until, budget| export::report(story, until, budget, &language::tag(), translated)),
+        Kind::Whole(|story, until, budget| export::report(story, until, budget, &language_choice::tag(), translated)),
     )
     .without_start(),
 ];
 
 /// Returns a text of an export in the page's language. In English, it has the words of `raftlab`, and not of the page.
 fn translated(text: Text) -> String {
-    if language::tag() == "en" { text.into() } else { language::in_language(text) }
+    if language_choice::tag() == "en" { text.into() } else { language::in_language(text) }
 }
 
 /// The choice of a format and a time range, and the export.

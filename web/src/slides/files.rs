@@ -10,7 +10,7 @@ use raft_sim_picture::geometry::Rect;
 use raft_sim_scenario::characters::reads_right_to_left;
 
 use crate::dom::{copy_and_save, js, lazy_script};
-use crate::text::language;
+use crate::text::language_choice;
 
 /// The bundle of the script and its libraries.
 pub const SCRIPT: &str = "program/dist/slides.js";
@@ -37,7 +37,7 @@ pub fn save(deck: &Deck, title: &str, name: &str, extension: &'static str, savin
     let order = js::object(&[
         ("kind", extension.into()),
         ("title", title.into()),
-        ("lang", language::tag().into()),
+        ("lang", language_choice::tag().into()),
         ("slides", slides.into()),
     ]);
 

@@ -1,5 +1,6 @@
 //! The space-time diagram, its marks and its zoom, and its form as a figure.
 
+pub(crate) mod window;
 pub mod event_marks;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod causality;

@@ -7,7 +7,8 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::event_marks::{self, Kind};
-use super::view::{DiagramState, MAX_TICKS, shown_frame};
+use super::view::{MAX_TICKS, shown_frame};
+use super::window::DiagramState;
 use crate::drawing::geometry::{Point, draw, scrub, tenths};
 use crate::drawing::painter::Painter;
 use crate::drawing::spacetime::{BASELINE_OFFSET, Caption, Drawing, ENDS, Frame, MAX_CAPTIONS};

@@ -3,7 +3,6 @@
 //! The components create empty paths and texts with ids, and [`paint`] fills them in each frame. A [`Frame`] holds the
 //! diagram's coordinates: its window of time, and the position of each line.
 
-use std::cell::Cell;
 use std::ops::Range;
 
 use leptos::html;
@@ -16,7 +15,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_picture::lettering::Font;
 use raft_sim_scenario::text::Text;
 
-use super::zoom::Zoom;
+use super::window::{self, DiagramState};
 use super::zoom_view;
 use crate::dom::flow::Anew;
 use crate::dom::resize::watch_box;
@@ -42,36 +41,6 @@ const TICKS_HEIGHT: f64 = 16.0;
 
 /// The share of the window by which a button scrolls.
 const SCROLL_THOUSANDTHS: i64 = 250;
-
-#[derive(Default)]
-pub(super) struct DiagramState {
-    /// The width and the height; 0 while it is hidden.
-    pub size: Cell<(f64, f64)>,
-    /// The number of lines that fit. Each resize notifies its subscribers, even if the number stays the same.
-    max_lines: RwSignal<usize>,
-    /// The index of the first client with a line. Only [`choose_lines`] sets it, and each later [`Frame`] starts there.
-    first_client: Cell<usize>,
-    /// A bit for each path of [`Drawing::tinted`], which [`paint`] sets if its element is not empty.
-    pub filled_paths: Cell<u64>,
-    /// The moment of the last drawing.
-    pub drawn_at: Cell<Time>,
-    /// The visible part of the run, once the reader has zoomed or scrolled.
-    pub chosen_zoom: Cell<Option<Zoom>>,
-}
-
-impl DiagramState {
-    /// Returns the visible part of the run.
-    pub fn zoom(&self, playback: &Playback) -> Zoom {
-        let (width, _) = self.size.get();
-        self.chosen_zoom.get().unwrap_or_else(|| Zoom::initial(playback.world(), width))
-    }
-
-    fn frame(&self, window: Range<Time>, servers: &[ServerId], clients: &[ClientId]) -> Frame {
-        let (width, height) = self.size.get();
-        let clients = clients.get(self.first_client.get()..).unwrap_or_default();
-        Frame::new(window, servers, clients, width, (height - TICKS_HEIGHT).max(1.0))
-    }
-}
 
 /// The diagram with its buttons.
 #[component]
@@ -112,10 +81,10 @@ fn ZoomButtons() -> impl IntoView {
 
     view! {
         <div class="zoom">
-            {button("Show earlier times", "‹", |page| zoom_view::turn(page, -SCROLL_THOUSANDTHS))}
-            {button("Show later times", "›", |page| zoom_view::turn(page, SCROLL_THOUSANDTHS))}
-            {button("Show less time", "+", |page| zoom_view::zoom(page, -1, None))}
-            {button("Show more time", "−", |page| zoom_view::zoom(page, 1, None))}
+            {button("Show earlier times", "‹", |page| window::turn(page, -SCROLL_THOUSANDTHS))}
+            {button("Show later times", "›", |page| window::turn(page, SCROLL_THOUSANDTHS))}
+            {button("Show less time", "+", |page| window::zoom(page, -1, None))}
+            {button("Show more time", "−", |page| window::zoom(page, 1, None))}
             {button("Hide the space-time diagram", "×", |page| page.toggle_diagram(DiagramKind::SpaceTime))}
         </div>
     }
@@ -272,4 +241,12 @@ pub fn current_frame(page: Page, playback: &Playback) -> Frame {
 pub fn shown_frame(page: Page, playback: &Playback) -> Option<Frame> {
     let (width, _) = page.state::<DiagramState>().size.get();
     (width > 0.0).then(|| current_frame(page, playback))
+}
+
+impl DiagramState {
+    fn frame(&self, window: Range<Time>, servers: &[ServerId], clients: &[ClientId]) -> Frame {
+        let (width, height) = self.size.get();
+        let clients = clients.get(self.first_client.get()..).unwrap_or_default();
+        Frame::new(window, servers, clients, width, (height - TICKS_HEIGHT).max(1.0))
+    }
 }

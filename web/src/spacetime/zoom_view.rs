@@ -5,12 +5,10 @@ use std::cell::{Cell, RefCell};
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, PointerEvent, WheelEvent};
-use raft_core::Time;
 
-use super::view::{DiagramState, current_frame};
-use super::zoom::Zoom;
+use super::view::current_frame;
+use super::window::{turn, zoom};
 use crate::dom::zoom::window_rect;
-use crate::drawing::geometry::scrub;
 use crate::drawing::painter::point_in;
 use crate::state::page::Page;
 
@@ -125,22 +123,4 @@ fn zoom_by(page: Page, pixels: f64, x: f64) {
         let anchor = page.read(|playback| current_frame(page, playback).time(x));
         zoom(page, steps, Some(anchor));
     }
-}
-
-/// Zooms around a time, or around the current moment. Positive steps zoom out.
-pub fn zoom(page: Page, steps: i64, anchor: Option<Time>) {
-    change_zoom(page, &|zoom, now, span| zoom.by(steps, anchor.unwrap_or(now), now, span));
-}
-
-/// Scrolls by a share of the window in thousandths.
-pub fn turn(page: Page, thousandths: i64) {
-    change_zoom(page, &|zoom, now, span| zoom.scrolled(thousandths, now, span));
-}
-
-/// Replaces the zoom. `change` also gets the present time and the length of the run.
-fn change_zoom(page: Page, change: &dyn Fn(Zoom, Time, Time) -> Zoom) {
-    let state = page.state::<DiagramState>();
-    let zoom = page.read(|playback| change(state.zoom(playback), playback.now(), scrub::span(playback.end())));
-    state.chosen_zoom.set(Some(zoom));
-    page.refresh();
 }

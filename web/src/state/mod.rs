@@ -2,7 +2,6 @@
 //!
 //! State that only one feature uses is in the folder of the feature, and shared views are in `components`.
 
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod page;
 pub mod playback;
 pub mod run;

@@ -2,8 +2,9 @@
 
 pub mod table;
 
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod language;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod language_choice;
 pub mod common;
 pub mod file_name;
 pub mod glossary;

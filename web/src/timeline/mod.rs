@@ -1,5 +1,6 @@
 //! The scrub bar, play and steps, branches, and jumps to an event.
 
+pub(crate) mod search;
 pub mod branches;
 pub mod conditions;
 pub mod preview;

@@ -19,7 +19,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
 use crate::host::{self, scheduler};
 use crate::state::page::{Page, use_page};
-use crate::state::workspace::side_panel::SETTINGS;
+use crate::state::workspace::SETTINGS;
 use crate::text::language::t;
 
 /// The id of the card's heading.

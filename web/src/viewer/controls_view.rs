@@ -1,9 +1,10 @@
-//! The buttons and keys that move through a story, from one stop (a captioned moment) to the next.
+//! The buttons that move through a story, from one stop (a captioned moment) to the next.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text;
 
 use super::contents_view::read_story;
+use super::keys::toggle_autoplay;
 use crate::components::stop_view::Dashes;
 use crate::dom::events::on_number;
 use crate::dom::flow::When;
@@ -13,8 +14,8 @@ use crate::host::scheduler;
 use crate::signal::{WithSome as _, react};
 use crate::state::keymap::Command;
 use crate::state::page::{Page, use_page};
-use crate::state::place::activity::{END, Layout};
-use crate::state::playback::{Autoplay, Playback, Reader, StoryCommand};
+use crate::state::place::activity::Layout;
+use crate::state::playback::{Playback, Reader, StoryCommand};
 use crate::state::selection::Selection;
 use crate::state::workspace::DiagramKind;
 use crate::text::language::t;
@@ -218,26 +219,4 @@ fn PlayAllButton() -> impl IntoView {
             <span>{words}</span>
         </button>
     }
-}
-
-fn toggle_autoplay(page: Page) {
-    page.poster.set(false);
-    page.change(|playback| playback.autoplay(if playback.is_playing() { Autoplay::Off } else { Autoplay::All }));
-}
-
-/// Executes the command of a key. Returns whether it had an effect, or `None` to leave it to `app/commands.rs`.
-pub fn command(page: Page, command: Command) -> Option<bool> {
-    Some(match command {
-        Command::StepForward | Command::NextSection | Command::NextListedEvent => page.turn(StoryCommand::Next),
-        Command::StepBack | Command::PreviousSection => page.turn(StoryCommand::Back),
-        Command::Play => {
-            toggle_autoplay(page);
-            true
-        }
-        Command::Start => page.turn(StoryCommand::To(0)),
-        Command::End => page.turn(StoryCommand::To(END)),
-        Command::Faster | Command::Slower | Command::FindNext | Command::FindPrevious => false,
-        Command::Client | Command::Link => false,
-        _ => return None,
-    })
 }

@@ -8,7 +8,7 @@ use super::contents_view::{StopList, read_story};
 use crate::components::board::mark_deciding;
 use crate::components::message_card::MessageCard;
 use crate::dom::flow::When;
-use crate::host::scheduler;
+use crate::host::{self, scheduler};
 use crate::signal::{WithSome as _, react};
 use crate::state::page::{Page, use_page};
 use crate::state::selection::Selection;
@@ -56,7 +56,7 @@ fn open_followed_messages(page: Page, message: Memo<Option<Facts>>) {
 
     let open = move || {
         let is_still_there = following_stop.try_get_untracked().flatten().is_some();
-        if is_still_there && page.selection.get_untracked().is_none() && !page.has_card_column() {
+        if is_still_there && page.selection.get_untracked().is_none() && !host::has_card_column() {
             page.select(Selection::StopMessage);
         }
     };

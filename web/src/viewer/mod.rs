@@ -10,6 +10,7 @@
 //! A story has one layout: the outline's `Extent` sizes the rows for its most crowded moment, and `room_view.rs`
 //! reserves the height of its longest text. Answers and chapters use the same grid, in `www/styles/viewer.css`.
 
+pub(crate) mod keys;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod caption_view;
 #[cfg(target_arch = "wasm32")]

@@ -6,7 +6,6 @@
 //! The run of the page (the playback) and the editor each have a copy of the story. `editor.drawing()` is the editor's
 //! copy together with its drafts. *By hand* means that the whiteboard is open, and not the sandbox.
 
-use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_explain::storyboard::{Line, MAX_STORY_EVENTS};
 use raft_sim_scenario::Action;
@@ -14,6 +13,7 @@ use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::{Scenario, Step};
 
 use super::{sandbox, session};
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::playback::{Edit, Playback, TypedCaptions};
 use crate::text::common;

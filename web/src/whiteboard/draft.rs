@@ -9,7 +9,6 @@
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_classroom::possible_logs::{LogTable, QUESTION};
 use raft_sim_classroom::whiteboard::{Setup, SetupRow, steps_before_moves};
@@ -17,9 +16,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::session::{self, StoryStore};
-use crate::dom::browser;
-use crate::host::scheduler;
-use crate::signal::{SetIfNew as _, react};
+use crate::host::{self, scheduler};
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::text::common;
@@ -147,11 +145,7 @@ pub(super) fn open(page: Page) {
 
     draft(page).is_open.set(true);
     untrack(|| read_editor(page));
-    scheduler::soon(|| {
-        if let Some(first_row) = browser::find(".setup:not(:focus-within) .setup-row") {
-            browser::focus_on(&first_row);
-        }
-    });
+    scheduler::soon(|| host::focus_found(".setup:not(:focus-within) .setup-row"));
 }
 
 /// Shows the picture again, unless the start is refused.

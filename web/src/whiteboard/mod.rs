@@ -6,17 +6,12 @@
 
 pub mod text;
 pub mod verdict_text;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod story;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod session;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod sandbox;
 #[cfg(target_arch = "wasm32")]
 mod pointer_view;
-#[cfg(target_arch = "wasm32")]
 mod caption;
-#[cfg(target_arch = "wasm32")]
 mod stops;
 #[cfg(target_arch = "wasm32")]
 mod caption_view;
@@ -24,7 +19,6 @@ mod caption_view;
 mod revise_view;
 #[cfg(target_arch = "wasm32")]
 mod notes_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod draft;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;

@@ -1,13 +1,12 @@
 //! The story of the sandbox, in the session that the whiteboard uses too.
 
-use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_engine::share_link::route::Frame;
 use raft_sim_scenario::text;
 
 use super::caption;
 use super::session::{self, Session, StoryStore};
-use crate::signal::react;
+use crate::signal::*;
 use crate::state::page::{Page, Topic};
 use crate::state::place::activity::Layout;
 use crate::state::playback::Travel;

@@ -15,7 +15,6 @@
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, StoredStory, caption_of};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
@@ -23,8 +22,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
 use super::{caption, sandbox, text as texts};
-use crate::host::storage;
-use crate::signal::{SetIfNew as _, react};
+use crate::host::{self, storage};
+use crate::signal::*;
 use crate::state::page::{Dialog, Page};
 use crate::state::place::activity::{Layout, Sandbox};
 use crate::state::playback::{BranchEdit, Edit, Playback};
@@ -41,7 +40,7 @@ const UNSAVED: &str = "-unsaved";
 const DELETED: &str = "-deleted";
 
 /// The number of values from which a random id is drawn.
-const ID_RANGE: f64 = 1e14;
+const ID_RANGE: u64 = 100_000_000_000_000;
 
 /// The access to the saved runs, which are another feature.
 #[derive(Clone, Copy)]
@@ -298,7 +297,7 @@ fn resume(page: Page, store: StoryStore, id_in_url: &str) -> Session {
 }
 
 fn new_id() -> String {
-    format!("{:x}", (js_sys::Math::random() * ID_RANGE) as u64)
+    format!("{:x}", host::random() % ID_RANGE)
 }
 
 /// Returns true if the run is this story.

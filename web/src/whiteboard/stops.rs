@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::Thumbnail;
 use raft_sim_explain::storyboard::{Line, Walk};
@@ -13,7 +12,7 @@ use raft_sim_scenario::Scenario;
 
 use super::caption::Caption;
 use super::{draft, session};
-use crate::signal::{SetIfNew as _, react};
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::playback::Playback;
 

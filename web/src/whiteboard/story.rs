@@ -1,12 +1,11 @@
 //! The state of the whiteboard beside its run: its position, and the effect of each key.
 
-use leptos::prelude::*;
 use raft_sim_picture::moment::Pointed;
 use raft_sim_scenario::text;
 
 use super::session::{self, StoryStore};
 use super::{draft, stops};
-use crate::signal::{SetIfNew as _, react};
+use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::{Dialog, Page};
 use crate::state::playback::Playback;

@@ -5,17 +5,16 @@
 
 use std::cell::RefCell;
 
-use leptos::prelude::*;
 use raft_library::bottleneck::Obstacle;
 use raft_sim_explain::inspect::Subject;
 use raft_sim_explain::why::{Question, Step};
 use raft_sim_scenario::text::Text;
 
 use super::{Reply, card_of, first_question};
-use crate::dom::browser;
 use crate::drawing::emphasis::Fact;
 use crate::host;
 use crate::host::scheduler::Job;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::selection::Selection;
 
@@ -166,9 +165,7 @@ pub fn close_if_shown(page: Page) -> bool {
         return false;
     }
 
-    if let Some(fold_button) = browser::find(".card-questions:focus-within > .inspect-fold") {
-        browser::focus_on(&fold_button);
-    }
+    host::focus_found(".card-questions:focus-within > .inspect-fold");
     close(page);
     true
 }

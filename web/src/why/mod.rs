@@ -3,7 +3,6 @@
 //! Each question has a *premise*: "Why is S2 not the leader?" assumes that it is not. The question's [`Goal`] is the
 //! opposite, so the premise holds until the goal is reached.
 
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod inquiry;
 #[cfg(target_arch = "wasm32")]
 mod solution;

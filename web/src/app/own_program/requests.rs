@@ -1,17 +1,12 @@
 //! Sends requests to the user's program, in the page's interpreter or behind `raftlab play`, and shows their errors.
 
-use leptos::task::spawn_local;
-use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::Response;
 use raft_core::Time;
 use raft_sim_suite::recording;
 use raft_sim_suite::run::Played;
-use wasm_bindgen_futures::JsFuture;
 
 use super::{Failure, has_live_program, replay, runs_in_page, state};
-use crate::dom::{browser, js};
-use crate::host::scheduler;
-use crate::program::{script as editor, text as texts};
+use crate::host::{self, scheduler};
+use crate::program::{session as editor, text as texts};
 use crate::state::page::{Notice, Page, Topic};
 use crate::text::common::NOT_LOADED;
 
@@ -25,11 +20,11 @@ pub(super) fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page
         return;
     }
 
-    spawn_local(async move {
+    scheduler::spawn(async move {
         let reply = if runs_in_page(page) {
             editor::play(page, &text, until).await
         } else {
-            fetch(page, "POST", &format!("run?{}", until.0), Some(&text)).await
+            host::request_raftlab(&format!("run?{}", until.0), Some(&text)).await
         };
 
         let Some(played) = reply.as_deref().and_then(recording::read) else {
@@ -69,8 +64,8 @@ fn report_error(page: Page, message: Option<String>) {
 /// Polls `raftlab play` for the version of the program's files, and replays the run after each change.
 /// `known_version` is empty for the first request.
 pub(super) fn watch_files(page: Page, known_version: String) {
-    spawn_local(async move {
-        let Some(version) = fetch(page, "GET", &format!("changed?{known_version}"), None).await else {
+    scheduler::spawn(async move {
+        let Some(version) = host::request_raftlab(&format!("changed?{known_version}"), None).await else {
             return scheduler::later(RETRY_MILLIS, move || watch_files(page, known_version));
         };
 
@@ -80,15 +75,4 @@ pub(super) fn watch_files(page: Page, known_version: String) {
         }
         watch_files(page, version);
     });
-}
-
-/// Sends a request to `raftlab play`. Returns `None` if it does not answer.
-async fn fetch(page: Page, method: &str, url: &str, body: Option<&str>) -> Option<String> {
-    let headers = js::object(&[("x-raftlab", state(page).key.borrow().as_str().into())]);
-    let init = js::object(&[("method", method.into()), ("headers", headers), ("body", body.into())]);
-
-    let response = JsFuture::from(browser::window().fetch_with_str_and_init(url, init.unchecked_ref())).await.ok()?;
-    let response: Response = response.dyn_into().ok()?;
-    let text = JsFuture::from(response.text().ok()?).await.ok()?;
-    if response.ok() { text.as_string() } else { None }
 }

@@ -1,10 +1,10 @@
 //! Names the servers of the run in the Code tab, and in a notice if they are not the ones that the user expects.
 
-use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use super::{runs_in_page, state};
-use crate::program::{Playing, script as editor, text as texts};
+use crate::program::{Playing, session as editor, text as texts};
+use crate::signal::*;
 use crate::state::page::{Page, Topic};
 use crate::state::place::activity::Layout;
 use crate::state::run::open_run::Servers;

@@ -8,8 +8,9 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
 use raft_sim_scenario::{self as scenario, Scenario};
 
+use super::TaskCard;
 use super::slides::FIGURE_8;
-use super::{TaskCard, text as texts};
+use crate::app::teach_text as texts;
 use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;

@@ -5,7 +5,8 @@ use raft_library::levels;
 use raft_sim_classroom::class_list::Homework;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 
-use super::{TaskCard, text as texts};
+use super::TaskCard;
+use crate::app::teach_text as texts;
 use crate::components::modal::DialogButton;
 use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Labelled;

@@ -3,7 +3,6 @@
 mod embed;
 mod homework;
 pub mod slides;
-pub mod text;
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place};
@@ -11,6 +10,7 @@ use raft_sim_engine::share_link::route::{Overlay, Place};
 use self::embed::EmbedTask;
 use self::homework::HomeworkTask;
 use self::slides::SlidesTask;
+use super::teach_text as text;
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::OneFile;

@@ -11,8 +11,9 @@ use raft_sim_engine::share_link::{self, View};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
+use super::TaskCard;
 use super::embed::{RunChoices, shipped_run};
-use super::{TaskCard, text as texts};
+use crate::app::teach_text as texts;
 use crate::course::lecture;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;

@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_classroom::lesson::is_lesson;
 use raft_sim_classroom::level::is_level;
 use raft_sim_engine::share_link::LinkError;
@@ -19,9 +18,10 @@ use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::app::history::Arrival;
 use crate::library::{Section, left_place};
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Layout};
-use crate::{editor, program, saved};
+use crate::{editor, host, saved};
 
 /// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.
 pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
@@ -129,7 +129,7 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Arc<S
 
     // The user's own run finds its program in the editor. A share link falls back on the built-in Raft.
     // The key authorizes requests to `raftlab play`, and exists only if that command serves the page.
-    let has_program = program::script::key().is_some() || request.kept.is_some();
+    let has_program = host::served_key().is_some() || request.kept.is_some();
     // The page's own URL for the run of a program always names its layout, the `frame`.
     let is_share_link = route.frame.is_none();
     let lacks_program = route.needs_program && !has_program && !is_share_link;
@@ -184,7 +184,7 @@ fn opened(is_open: bool) -> Result<(), Obstacle> {
 
 /// Returns the run in a text.
 fn parse_run(page: Page, text: &str) -> Result<Arc<Scenario>, Obstacle> {
-    editor::view::set_opened_text(page, text);
+    editor::session::set_opened_text(page, text);
     let document = Document::parse(text).map_err(|mut mistakes| {
         Obstacle::Refused(Refusal::Mistake { text: text.into(), mistake: Box::new(mistakes.swap_remove(0)) })
     })?;

@@ -6,7 +6,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::recognition::{Recognised, exercise_by_title, name_by_title, recognise_as};
 use raft_library::trials;
@@ -21,6 +20,7 @@ use super::refusal::Refusal;
 use super::request::{Kept, Obstacle, require_chunk, require_scenario, require_trial};
 use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
+use crate::signal::*;
 use crate::state::page::{Model, Page, Topic};
 use crate::state::place::activity::{
     Activity, END, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_name,
@@ -32,7 +32,7 @@ use crate::state::run::open_run::{OpenRun, Servers};
 use crate::state::run::variant::OpenVariant;
 use crate::state::scenarios;
 use crate::state::selection::Selection;
-use crate::state::workspace::side_panel;
+use crate::state::workspace::{SETTINGS, side_panel};
 use crate::text::language::{authored, in_language};
 use crate::{host, program};
 
@@ -155,8 +155,7 @@ fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle
     }
 
     page.notice.set(None);
-    let lacks_program =
-        route.needs_program && whole.extras.servers != Servers::Program && program::script::key().is_none();
+    let lacks_program = route.needs_program && whole.extras.servers != Servers::Program && host::served_key().is_none();
     let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, whole);
 
@@ -169,7 +168,7 @@ fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle
     }
 
     if has_trial && !page.is_embed && page.layout.get_untracked() == Layout::Tools {
-        page.show_panel(side_panel::SETTINGS);
+        page.show_panel(SETTINGS);
         side_panel::scroll_to_top();
     }
     if let Some((tools, contrast)) = comparison_tools.zip(view.compare) {
@@ -192,7 +191,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Scenario) -> bool {
     let frame = if is_embedded_whiteboard { None } else { route.frame };
 
     // The program of `raftlab play` plays every scenario, and the captions are not about that program.
-    let is_possible = page.embed_options.uses_viewer && program::script::key().is_none();
+    let is_possible = page.embed_options.uses_viewer && host::served_key().is_none();
     is_possible && asks_for_story(&Route { frame, ..route.clone() }) && is_story(run)
 }
 

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::storyboard::{Walk, stops_in};
@@ -10,6 +9,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use crate::signal::*;
 use crate::state::page::{Notice, Page};
 use crate::state::place::activity::{has_moment, stop_position};
 

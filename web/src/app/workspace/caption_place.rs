@@ -2,12 +2,13 @@
 
 use leptos::prelude::*;
 
-use crate::app::chunks::TOOLS;
 use crate::app::main_area::{HaltCard, StartWarning};
+use crate::app::view_chunks::TOOL_VIEWS;
 use crate::cluster_view::text::DRAW_NOW;
 use crate::dom::flow::{Anew, When};
 use crate::event_list::caption_view::CaptionLine;
-use crate::exercise::view::{ExerciseCard, has_card};
+use crate::exercise::current::has_card;
+use crate::exercise::view::ExerciseCard;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationLine};
 use crate::signal::WithSome as _;
 use crate::state::learning::quiz::Halt;
@@ -78,7 +79,7 @@ pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
             <ExerciseCard />
             <Anew view=content />
             <ScriptEndCard />
-            <When holds=move || page.shows_story_editor()>{TOOLS.view(|tools| (tools.story_editor)())}</When>
+            <When holds=move || page.shows_story_editor()>{TOOL_VIEWS.view(|tools| (tools.story_editor)())}</When>
         </div>
     }
 }

@@ -14,10 +14,8 @@ use super::main_area::MainArea;
 use super::side_column::SideColumn;
 use crate::cluster_view::menu::MENU;
 use crate::dom::browser;
-use crate::signal::react;
-use crate::state::page::{Page, use_page};
+use crate::state::page::use_page;
 use crate::state::place::activity::Layout;
-use crate::state::playback::Playback;
 use crate::state::workspace::{PanelPlace, WindowShape, Workspace};
 use caption_place::CaptionPlace;
 use time_place::TimePlace;
@@ -26,7 +24,6 @@ use time_place::TimePlace;
 #[component]
 pub fn WorkspaceParts() -> impl IntoView {
     let page = use_page();
-    follow_run(page);
     DETAILS.prefetch();
     MENU.prefetch();
     let is_violation_new = violation::follow(page);
@@ -61,16 +58,4 @@ pub fn write_attributes(root: &Element, workspace: Workspace) {
     browser::set(root, "data-panel", panel);
     browser::set_or_remove(root, "data-charts", workspace.shows_charts().then_some(""));
     browser::set_or_remove(root, "data-diagram", workspace.shows_diagram().then_some(""));
-}
-
-/// Tells the workspace about the parts of the run that need room.
-fn follow_run(page: Page) {
-    react(move || {
-        let has_charts = page.watch(Playback::has_load_series);
-        let servers = page.roster.with(|roster| roster.servers.len());
-        page.arrange(|workspace| {
-            workspace.servers = servers;
-            workspace.set_has_charts(has_charts);
-        });
-    });
 }

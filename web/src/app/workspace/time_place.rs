@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::app::bars::GoToButton;
-use crate::app::chunks::{CHARTS, DIAGRAMS};
+use crate::app::view_chunks::{CHARTS, DIAGRAMS};
 use crate::components::place_link::ReadButton;
 use crate::dom::flow::When;
 use crate::spacetime::view::SpaceTimeDiagram;

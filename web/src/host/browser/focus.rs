@@ -34,6 +34,13 @@ pub fn has_element(selector: &str) -> bool {
     browser::find(selector).is_some()
 }
 
+/// Scrolls to the element with an id.
+pub fn scroll_into_view(id: &str) {
+    if let Some(element) = browser::by_id(id) {
+        element.scroll_into_view();
+    }
+}
+
 /// Scrolls the element with an id to its top.
 pub fn scroll_to_top(id: &str) {
     if let Some(element) = browser::by_id(id) {

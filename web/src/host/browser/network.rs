@@ -11,19 +11,19 @@ use crate::dom::{browser, js, lazy_script};
 use crate::host::ProgramReply;
 
 /// Lets a program play a scenario in its worker. If the script of the worker does not load, it calls `on_missing`
-/// and never returns.
+/// with its name, and never returns.
 pub async fn run_program(
     code: &str,
     scenario: &str,
     until: Time,
-    on_missing: impl Fn() + Copy + 'static,
+    on_missing: impl Fn(&str) + Copy + 'static,
 ) -> ProgramReply {
     let request = js::object(&[("code", code.into()), ("text", scenario.into()), ("until", (until.0 as f64).into())]);
     let mut send = |resolve: Function, _reject| {
         let arguments = Array::of3(&"run".into(), &request, &resolve);
         lazy_script::with_program(move |script| match script {
             Some(script) => _ = script.apply(&JsValue::NULL, &arguments),
-            None => on_missing(),
+            None => on_missing(lazy_script::PROGRAM),
         });
     };
     let Ok(message) = JsFuture::from(Promise::new(&mut send)).await else { return ProgramReply::Nothing };

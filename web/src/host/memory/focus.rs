@@ -22,4 +22,6 @@ pub fn has_element(_selector: &str) -> bool {
     false
 }
 
+pub fn scroll_into_view(_id: &str) {}
+
 pub fn scroll_to_top(_id: &str) {}

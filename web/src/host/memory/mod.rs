@@ -86,7 +86,7 @@ impl Document {
         let document = Rc::new(Document {
             browser: browser.clone(),
             session,
-            owner: Owner::new_root(None),
+            owner: Owner::default(),
             values: Values::default(),
             queues: frames::Queues::default(),
             window: window::Window::default(),

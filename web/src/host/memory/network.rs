@@ -26,7 +26,7 @@ pub async fn run_program(
     code: &str,
     scenario: &str,
     until: Time,
-    _on_missing: impl Fn() + Copy + 'static,
+    _on_missing: impl Fn(&str) + Copy + 'static,
 ) -> ProgramReply {
     let program = if arrives().await { document().browser.program.get() } else { None };
     match program {

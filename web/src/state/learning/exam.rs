@@ -4,12 +4,11 @@
 //! the exam that the last change has made, as long as no tab has saved a file of it. Each other exam stays stored until
 //! the instructor discards it. Its key may be out, and prints its seed, so a change of it draws a new one.
 
-use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, QuestionKind};
 
-use crate::host::storage;
 use crate::host::versions::{self, Versions};
-use crate::signal::SetIfNew as _;
+use crate::host::{self, storage};
+use crate::signal::*;
 
 /// The name under which the browser stores the links of all exams.
 const EXAMS: &str = "exam";
@@ -63,7 +62,7 @@ impl Default for ChosenExam {
 /// Draws a seed that no stored exam has.
 fn unused_seed(stored: Versions) -> u32 {
     let used: Vec<u32> = stored.all_stored().iter().filter_map(|link| Some(Exam::read(link).ok()?.seed)).collect();
-    let mut seed = 1 + getrandom::u32().unwrap_or_default() % MAX_RANDOM_SEED;
+    let mut seed = 1 + host::random() as u32 % MAX_RANDOM_SEED;
     while used.contains(&seed) {
         seed += 1;
     }

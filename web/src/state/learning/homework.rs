@@ -1,8 +1,7 @@
 //! The levels of the game that an instructor has assigned. The Teach dialog and the grading share them.
 
-use leptos::prelude::*;
-
 use crate::host::storage::{self, Refusal, Value};
+use crate::signal::*;
 
 /// The name under which the browser stores them, because grading follows days later.
 const STORED: &str = "homework";

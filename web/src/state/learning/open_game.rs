@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use raft_sim_classroom::game::{Game, Replay};
 use raft_sim_engine::share_link::route::Route;
+use raft_sim_engine::world::network::Place as Endpoint;
 use raft_sim_scenario::text::Text;
 
 /// A level with the moves so far.
@@ -44,4 +45,10 @@ impl PartialEq for OpenGame {
     fn eq(&self, other: &OpenGame) -> bool {
         std::ptr::eq(self, other)
     }
+}
+
+/// Returns the id of the pile on a link.
+pub fn pile_id(from: Endpoint, to: Endpoint) -> String {
+    let [from, to] = [from, to].map(|end| end.server().map_or_else(|| end.to_string(), |id| id.0.to_string()));
+    format!("pile-{from}-{to}")
 }

@@ -1,8 +1,8 @@
 //! The open trial of *Try this*: a sandbox whose Settings panel has a question and its results.
 
-use leptos::prelude::*;
 use raft_library::trials::Trial;
 
+use crate::signal::*;
 use crate::state::page::Page;
 
 impl Page {

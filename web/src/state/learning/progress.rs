@@ -6,7 +6,6 @@ use raft_sim_scenario::{Action, Scenario};
 
 use super::course::Course;
 use super::lesson_files;
-#[cfg(target_arch = "wasm32")]
 use crate::host::storage;
 use crate::state::scenarios;
 
@@ -85,17 +84,14 @@ impl Done {
 }
 
 /// The name under which the browser stores the completed scenarios.
-#[cfg(target_arch = "wasm32")]
 const STORAGE_KEY: &str = "done";
 
 /// Returns the scenarios that are completed in any tab.
-#[cfg(target_arch = "wasm32")]
 pub fn done() -> Done {
     Done::read(&storage::read(STORAGE_KEY).text)
 }
 
 /// Adds the progress in a file. Returns true if any of it is new.
-#[cfg(target_arch = "wasm32")]
 pub fn import(other: &Done) -> bool {
     let is_new = done().join(other);
     if is_new {
@@ -111,7 +107,6 @@ pub fn import(other: &Done) -> bool {
 }
 
 /// Adds a completed scenario.
-#[cfg(target_arch = "wasm32")]
 pub fn add(name: &str) {
     import(&Done(SortedSet::from_iter([name.to_owned()])));
 }

@@ -1,9 +1,10 @@
 //! The modal dialogs, of which at most one is open.
 
-use leptos::prelude::*;
+use std::cell::Cell;
 
 use super::Page;
 use crate::host::scheduler;
+use crate::signal::*;
 
 /// A modal dialog, which `app/dialogs.rs` shows while it is in `page.dialog`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -47,3 +48,7 @@ impl Page {
         });
     }
 }
+
+/// A warning that a dialog was opened by a URL that cannot hold its content. The next [`Modal`] shows and clears it.
+#[derive(Default)]
+pub struct MissingContent(pub Cell<Option<&'static str>>);

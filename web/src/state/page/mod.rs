@@ -9,6 +9,7 @@
 
 mod model;
 mod refresh;
+mod publish;
 mod dialog;
 mod notice;
 mod event_list;
@@ -18,7 +19,6 @@ use std::any::Any;
 use std::ops::Deref;
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::share_link::route::Overlay;
 use raft_sim_engine::timeline::compare::Contrast;
@@ -44,9 +44,9 @@ use super::workspace::popover::Popover;
 use crate::drawing::ClusterState;
 use crate::drawing::emphasis::Focus;
 use crate::host;
-use crate::signal::assert_unsealed;
+use crate::signal::*;
 
-pub use dialog::Dialog;
+pub use dialog::{Dialog, MissingContent};
 pub use event_list::{EventLine, EventList};
 pub use model::Model;
 pub use notice::{Notice, Topic};

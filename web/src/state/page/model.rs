@@ -8,8 +8,7 @@ use raft_sim_picture::motion::Motion;
 use raft_sim_scenario::Scenario;
 
 use crate::drawing::emphasis::Emphasis;
-use crate::drawing::painter::Painter;
-use crate::drawing::screen::Screen;
+use crate::drawing::{Painter, Screen};
 use crate::state::place::navigation::Origin;
 use crate::state::playback::Playback;
 use crate::state::run::time::Rush;

@@ -1,10 +1,10 @@
 //! Errors and other messages for the user. A new one replaces the previous one.
 
-use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use super::Page;
-use super::tasks::Task;
+use crate::signal::*;
+use crate::state::page::tasks::ViewTask;
 
 /// A message for the user that stays until it is closed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -60,7 +60,7 @@ impl Page {
     /// Like [`Page::show_error`], for an error with a topic.
     pub fn report(&self, error: Notice) {
         self.announcement.set(Text::sentences([error.head.clone(), error.text.clone()]));
-        self.dispatch(Task::ReportError(error.clone()));
+        self.ask_views(ViewTask::ReportError(error.clone()));
         self.notice.set(Some(error));
     }
 

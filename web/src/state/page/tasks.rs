@@ -9,11 +9,12 @@ use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 
-use super::{Notice, Page};
+use super::{Model, Notice, Page};
 use crate::state::keymap::Command;
 use crate::state::playback::SearchEnd;
 use crate::state::run::comparison::GivenRuns;
 use crate::state::run::open_run::Extras;
+use crate::state::run::turns::RenderPlan;
 
 /// Something that another part of the page does.
 #[derive(Debug)]
@@ -40,8 +41,6 @@ pub enum Task {
     OpenText(String, View),
     /// Answers a question about the current moment.
     AnswerWhy(Question),
-    /// Opens the card of the vote request that this server has refused last.
-    ShowRefusal(ServerId),
     /// Answers "Why are writes slow?".
     ExplainSlowWrites,
     /// Opens *Compare*, where the user chooses the runs.
@@ -64,8 +63,6 @@ pub enum Task {
     CompareWithRaft,
     /// Shows the first difference from the run before a change of the rules.
     ShowRuleChange(Arc<Scenario>),
-    /// Lets a finger draw a line that cuts links.
-    DrawCut,
     /// Removes the state that belongs to the previous run.
     ForgetRun,
     /// Announces the effect of a step to screen readers.
@@ -74,8 +71,40 @@ pub enum Task {
     AnnounceHighlight,
     /// Shows the result of a search in the run.
     SearchEnded(SearchEnd),
+}
+
+/// Something that only the views can do, because it is about elements, the pointer or another window.
+#[derive(Debug)]
+pub enum ViewTask {
+    /// Lets a finger draw a line that cuts links, or no longer.
+    DrawCut,
+    /// Cancels the drawing of such a line, if there is one.
+    CancelCut,
+    /// Removes the marks that belong to the previous run.
+    ForgetRun,
+    /// Switches between full screen and the window.
+    ToggleFullScreen,
+    /// Sends the changes of the run to an embedding page: at once, or else a few times per second.
+    ReportChanges { at_once: bool },
     /// Sends an error to an embedding page.
     ReportError(Notice),
+    /// Sends the preferred height to an embedding page.
+    ReportHeight,
+    /// Hands the key of a clicker to the slide deck around an embed.
+    TurnSlide { is_forward: bool },
+    /// Opens the dialog that checks the text of a log.
+    CheckLog(String),
+    /// Opens the card of the vote request that this server has refused last.
+    ShowRefusal(ServerId),
+}
+
+/// The functions of the views that the logic calls.
+#[derive(Clone, Copy)]
+pub struct Views {
+    /// Paints the pictures, the clock and the scrub bar.
+    pub paint: fn(&mut Model, Page, RenderPlan),
+    /// Carries out a task. Returns false if it has no effect.
+    pub task: fn(Page, ViewTask) -> bool,
 }
 
 /// The functions of higher layers that the state calls.
@@ -85,12 +114,19 @@ pub struct Hooks {
     pub render: fn(page: &Page, at_once: bool),
     /// Carries out a task. Returns false if that is not possible.
     pub dispatch: fn(Page, Task) -> bool,
+    /// The views, which a test lacks.
+    pub views: Views,
 }
 
 impl Page {
     /// Lets another part of the page carry out a task. Returns false if that is not possible.
     pub fn dispatch(&self, task: Task) -> bool {
         (self.hooks.dispatch)(*self, task)
+    }
+
+    /// Lets the views carry out a task. Returns false if it has no effect.
+    pub fn ask_views(&self, task: ViewTask) -> bool {
+        (self.hooks.views.task)(*self, task)
     }
 
     /// Executes the command of a key. Returns false if it has no effect here.

@@ -1,5 +1,4 @@
 //! The place: the activity that is open, and the way to another one. Only `navigation.rs` changes the activity.
 
 pub mod activity;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;

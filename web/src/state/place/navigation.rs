@@ -7,14 +7,13 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
-use crate::signal::SetIfNew as _;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
 use crate::state::playback::{Edit, OpenStep, Playback};

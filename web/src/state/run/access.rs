@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_picture::Arrangement;
@@ -15,8 +14,8 @@ use raft_sim_scenario::labels::Labels;
 
 use super::fixed_times::is_arranged;
 use super::open_run::OpenRun;
-use crate::dom::{browser, js};
-use crate::signal::SetIfNew as _;
+use crate::host;
+use crate::signal::*;
 use crate::state::embed_options::rows_fit;
 use crate::state::page::{Page, Roster};
 use crate::state::place::activity::Layout;
@@ -134,8 +133,7 @@ impl Page {
         }
 
         // The viewer shrinks its picture until the rows fit.
-        let has_room = self.layout.get_untracked() == Layout::Viewer
-            || rows_fit(run.servers.len(), js::number(&browser::window(), "innerHeight"));
+        let has_room = self.layout.get_untracked() == Layout::Viewer || rows_fit(run.servers.len(), host::height());
         has_room && self.embeds_logs_of(run)
     }
 

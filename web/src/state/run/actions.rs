@@ -5,8 +5,6 @@
 
 use std::ops::Range;
 
-use leptos::prelude::*;
-use leptos::reactive::graph::Observer;
 use raft_core::{ServerId, Time};
 use raft_sim_classroom::whiteboard::has_bare_terms;
 use raft_sim_engine::world::free_client::free_client;
@@ -19,6 +17,7 @@ use raft_sim_scenario::{self as scenario, Action, Heal, Reconfiguration, Select,
 
 use super::membership;
 use super::open_run::Role;
+use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -29,7 +28,7 @@ impl Page {
     /// an exercise can do anything.
     pub fn offers(&self, fault: Fault) -> bool {
         // A menu asks once, as it opens.
-        if Observer::get().is_some() {
+        if is_observed() {
             self.version.track();
         }
         self.read(|playback| {

@@ -4,12 +4,11 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::{first_run, undo};
-use crate::signal::SetIfNew as _;
+use crate::signal::*;
 use crate::state::page::{Model, Page, Topic};
 use crate::state::place::activity::{Layout, RunKind};
 use crate::state::playback::{Applied, Cause, Edit};

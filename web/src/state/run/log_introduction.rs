@@ -5,10 +5,10 @@
 
 use std::cell::Cell;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::world::World;
 
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 

@@ -1,10 +1,10 @@
 //! The settings of the run at the present moment: their signals, and their changes.
 
-use leptos::prelude::*;
 use raft_library::random_faults::fits_link;
 use raft_sim_scenario::{Scoped, Set, Step, Trigger, text};
 
 use super::tuning;
+use crate::signal::*;
 use crate::state::page::Page;
 
 impl Page {

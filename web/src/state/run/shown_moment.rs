@@ -2,10 +2,10 @@
 //!
 //! A mechanism is an optional part of the picture that explains one feature, such as snapshots or disk writes.
 
-use leptos::prelude::*;
 use raft_sim_picture::Moment;
 use raft_sim_scenario::Action;
 
+use crate::signal::*;
 use crate::state::embed_options::Control;
 use crate::state::learning::open_lesson::OpenLesson;
 use crate::state::learning::quiz::Halt;

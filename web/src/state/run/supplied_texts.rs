@@ -8,6 +8,8 @@ use std::sync::Arc;
 use raft_library::recognition::name_by_title;
 use raft_sim_scenario::{Action, Scenario, parse};
 
+use super::library_texts::loaded_text;
+
 /// Returns a run that lists those of its texts that the library's story with its title has in the same place. A run
 /// that has a list keeps it.
 pub fn with_list(run: Scenario) -> Scenario {
@@ -37,11 +39,7 @@ pub fn without_needless_list(run: &Arc<Scenario>) -> Arc<Scenario> {
 /// name, or once the tools have loaded, without which nobody changes a rule or a setting.
 fn story_with_title_of(run: &Scenario) -> Option<Scenario> {
     let name = name_by_title(run)?;
-    #[cfg(target_arch = "wasm32")]
-    let text = &super::library_texts::loaded_text(name)?;
-    #[cfg(not(target_arch = "wasm32"))]
-    let text = crate::state::scenarios::find(name)?.text;
-    Some(parse(text).ok()?.scenario)
+    Some(parse(&loaded_text(name)?).ok()?.scenario)
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! The title of the open run, which also names its downloads.
 
-use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, whole_clean_text};
 
+use crate::signal::*;
 use crate::state::learning::course::Course;
 use crate::state::page::Page;
 use crate::state::playback::Edit;

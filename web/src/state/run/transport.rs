@@ -4,9 +4,9 @@
 //! A story, a lesson or a level moves its run by itself. To move freely, a command first takes the run into the
 //! sandbox, with [`Page::unfold_story`] or [`Page::leave_stage`].
 
-use leptos::prelude::*;
 use raft_core::Time;
 
+use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;

@@ -1,9 +1,9 @@
 //! Undo on the page: the edits that make one step, and the notice. `playback/edit/undo.rs` has the history.
 
-use leptos::prelude::*;
 use raft_core::Time;
 
-use crate::signal::SetIfNew as _;
+use crate::host::scheduler;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::{Applied, Edit, Travel};
@@ -39,7 +39,7 @@ pub(super) fn follow(page: Page, applied: Applied) {
 pub fn join(page: Page) {
     page.update(|model| model.playback.undo.is_joining = true);
     // A spawned task runs only after the current event handler has returned.
-    leptos::task::spawn_local(async move { page.update(|model| model.playback.undo.is_joining = false) });
+    scheduler::spawn(async move { page.update(|model| model.playback.undo.is_joining = false) });
 }
 
 /// Returns true in the sandbox if the history goes on in a direction, and subscribes to that.

@@ -3,7 +3,6 @@
 //! The captions of a library story describe the run with its own seed. With another one, the story becomes a plain
 //! run, which is called a [`Variant`].
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::recognition::{name_by_title, recognise_as};
 use raft_library::variant::Variant;
@@ -12,6 +11,7 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::Scenario;
 
 use super::supplied_texts::with_list;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
 use crate::state::place::activity::Activity;

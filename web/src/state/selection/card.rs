@@ -4,15 +4,13 @@
 //! it is, and the workspace whether it is open. Where the clock moves the run, the playback *follows* the message of an
 //! open card to its arrival, and on to its reply.
 
-use leptos::prelude::*;
 use raft_sim_explain::inspect::Subject;
 
 use super::facts::Facts;
 use super::reveal::{Reasons, Reveal};
 use super::{Selection, paused_message};
-use crate::dom::browser;
 use crate::host::{self, scheduler};
-use crate::signal::{SetIfNew as _, react};
+use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -46,12 +44,6 @@ impl Page {
     pub fn has_card_in_panel(&self) -> bool {
         let is_under_picture = |card| self.is_embed && matches!(card, Selection::Message(_) | Selection::Entry(_));
         self.has_side_panel() && self.card().is_some_and(|card| !is_under_picture(card))
-    }
-
-    /// Returns true if the home page or the viewer has a column for cards. That depends on the size and the zoom of
-    /// their box, so `www/styles/card-place.css` decides it.
-    pub fn has_card_column(&self) -> bool {
-        browser::find(".stage").is_some_and(|stage| browser::computed_style(&stage, "--has-card-column").is_truthy())
     }
 
     /// Returns true if the open activity has a card for a selection.
@@ -141,7 +133,7 @@ impl Page {
     /// Closes the card, clears the selection, and returns the focus to the picture.
     pub fn close_card(&self) {
         let Some(selection) = untrack(|| self.card()) else { return };
-        let has_focus = browser::find(".card-place:focus-within").is_some();
+        let has_focus = host::has_element(".card-place:focus-within");
         let focus_target = match selection {
             Selection::Message(id) if self.read(Playback::can_follow) => self.stop_following(id),
             _ => has_focus.then_some(selection),

@@ -5,7 +5,6 @@
 //!
 //! Pointing emphasizes a *fact*, such as a log entry, in every picture that shows it. A *pinned* fact stays emphasized.
 
-use leptos::prelude::*;
 use raft_core::{Position, ServerId};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_explain::inspect::Subject;
@@ -14,10 +13,9 @@ use raft_sim_picture::geometry::Rect;
 use raft_sim_scenario::text::Text;
 
 use super::highlight::Highlight;
-use crate::dom::browser;
 use crate::drawing::emphasis::{Fact, Focus};
 use crate::host;
-use crate::signal::SetIfNew as _;
+use crate::signal::*;
 use crate::state::learning::quiz::Halt;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
@@ -78,11 +76,7 @@ impl Selection {
             Selection::Message(id) => host::focus(&format!("flight-{id}")),
             Selection::StopMessage => host::focus_soon("show-checks"),
             Selection::Client(id) => host::focus(&format!("client-{}", id.0)),
-            Selection::Entry(_) => {
-                if let Some(logs) = browser::find(".matrix[tabindex]") {
-                    browser::focus_in_place(&logs);
-                }
-            }
+            Selection::Entry(_) => host::focus_in_place(".matrix[tabindex]"),
             Selection::Link(..) => {}
         }
     }
@@ -204,7 +198,7 @@ impl Page {
             return false;
         }
         match input {
-            Input::Press => self.has_card_column() || !self.has_menu(server),
+            Input::Press => host::has_card_column() || !self.has_menu(server),
             Input::Move => untrack(|| self.card()).is_some(),
         }
     }

@@ -3,15 +3,13 @@
 //! It is the page's own URL, unless that is local and the user has entered a public one. Only the form of `LinkNotice`
 //! sets the public URL: a link or a message that could do so would send the user's students to any site.
 
-use leptos::prelude::*;
-use leptos::web_sys::Url;
 use raft_sim_engine::share_link::LinkError;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::host::{self, storage};
-use crate::signal::react;
+use crate::signal::*;
 use crate::text::common;
 
 /// The name under which the browser stores the public URL. An empty value means none.
@@ -118,23 +116,23 @@ fn parse(typed: &str) -> Result<String, Text> {
     }
 
     // A browser takes the second scheme of `https://https://example.org/` for the host.
-    let Some(url) = web_url(typed).filter(|url| !["http", "https"].contains(&url.hostname().as_str())) else {
+    let Some(url) = web_url(typed).filter(|url| !["http", "https"].contains(&url.host.as_str())) else {
         return Err(text!(
             "“{url}” is not an http or https URL. Write it like https://example.org/raft/.",
             url = quoted
         ));
     };
-    if is_loopback(&url.hostname()) {
+    if is_loopback(&url.host) {
         return Err(text!(
             "“{url}” also opens only on your computer. Enter the URL of a hosted playground.",
             url = quoted
         ));
     }
-    if !url.username().is_empty() || !url.password().is_empty() || !url.search().is_empty() {
+    if url.has_login_or_query {
         return Err(text!("Write “{url}” without a user name, a password or a part after “?”.", url = quoted));
     }
 
-    let mut base = url.origin() + &url.pathname();
+    let mut base = url.base;
     // The code of an embed appends the paths of scripts to the base, so a folder needs its final slash.
     if !base.ends_with('/') && page_name(&base).is_none() {
         base.push('/');
@@ -143,15 +141,15 @@ fn parse(typed: &str) -> Result<String, Text> {
 }
 
 fn is_public(url: &str) -> bool {
-    web_url(url).is_some_and(|url| !is_loopback(&url.hostname()))
+    web_url(url).is_some_and(|url| !is_loopback(&url.host))
 }
 
-fn web_url(text: &str) -> Option<Url> {
+fn web_url(text: &str) -> Option<host::Url> {
     // Some browsers accept a space even in the name of a host.
     if text.contains(' ') {
         return None;
     }
-    Url::new(text).ok().filter(|url| matches!(url.protocol().as_str(), "http:" | "https:"))
+    host::parse_url(text).filter(|url| matches!(url.scheme.as_str(), "http" | "https"))
 }
 
 /// Returns true if a host, as the browser normalizes it, is this computer.

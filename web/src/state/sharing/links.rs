@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
@@ -10,6 +9,7 @@ use raft_sim_scenario::Scenario;
 
 use super::link_base;
 use crate::host;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::{Layout, stop_name};
 use crate::state::playback::Playback;

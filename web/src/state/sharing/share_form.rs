@@ -1,7 +1,6 @@
 //! The forms in which the share dialog puts a run into course material.
 
-use leptos::prelude::*;
-
+use crate::signal::*;
 use crate::state::page::{Dialog, Page};
 
 /// A form of a run for course material.

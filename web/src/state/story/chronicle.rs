@@ -3,10 +3,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use leptos::prelude::untrack;
 use raft_sim_explain::export::Chronicle;
 use raft_sim_picture::roles::{ExtraBoxes, Transitions};
 
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::playback::{Playback, is_story};
 

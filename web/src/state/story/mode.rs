@@ -14,7 +14,6 @@
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Cursor, caption_of};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
@@ -23,6 +22,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
 use crate::host;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Layout, Sandbox};
 use crate::state::playback::{Edit, Playback};

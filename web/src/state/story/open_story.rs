@@ -7,14 +7,13 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Network, text};
 
 use crate::host;
-use crate::signal::WithSome as _;
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use crate::state::playback::{CoverPhase, OpenStep, StoryCommand, is_story};

@@ -2,10 +2,10 @@
 
 use std::cell::RefCell;
 
-use leptos::prelude::*;
 use raft_sim_engine::share_link::route::Diagram;
 
 use super::diagram_link::{named_in_link, opened_by_link};
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::workspace::DiagramKind;

@@ -2,8 +2,7 @@
 
 use std::cell::Cell;
 
-use leptos::prelude::*;
-
+use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::workspace::Fold;

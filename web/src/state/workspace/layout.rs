@@ -3,7 +3,6 @@
 //! The *arrangement* says whether the picture has the messages, the logs or both. The *tools* are the sandbox's full
 //! set of controls, whose code loads on demand.
 
-use leptos::prelude::*;
 use raft_library::recognition::has_library_captions;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
@@ -11,9 +10,8 @@ use raft_sim_scenario::Scenario;
 
 use super::side_panel::first_tab;
 use super::{Diagram, DiagramKind, Fold, Workspace};
-use crate::dom::browser;
 use crate::host::{self, storage};
-use crate::signal::SetIfNew as _;
+use crate::signal::*;
 use crate::state::embed_options::{EmbedOptions, Part};
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -132,7 +130,7 @@ impl Page {
 
     /// Gives the workspace the present size of the window, and the zoom of the theme.
     pub fn measure_window(&self) {
-        let is_projected = browser::root().get_attribute("data-theme").as_deref() == Some("projector");
+        let is_projected = host::marked("data-theme").as_deref() == Some("projector");
         self.arrange(|workspace| {
             workspace.zoom = if is_projected { PROJECTOR_ZOOM } else { 1.0 };
             workspace.width = host::width();

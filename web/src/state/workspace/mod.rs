@@ -4,11 +4,8 @@
 //!
 //! In a narrow window, the side panel is a *sheet* under the picture. All lengths are CSS pixels.
 
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod layout;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod popover;
 
 /// The width from which the side panel is open at the start.

@@ -1,9 +1,7 @@
 //! The cards of the control bar, of which at most one is open. Their frame is in `components/popover.rs`.
 
-use leptos::prelude::*;
-
-use crate::dom::browser;
 use crate::host;
+use crate::signal::*;
 use crate::state::page::Page;
 
 /// The cards of the control bar.
@@ -48,7 +46,7 @@ pub fn close(page: Page, popover: Popover) {
     page.popover.set(None);
     // The button can have been in another card, which this one has replaced.
     let buttons = [popover, Popover::More, Popover::Settings].map(Popover::button);
-    if let Some(button) = buttons.into_iter().find(|id| browser::by_id(id).is_some()) {
+    if let Some(button) = buttons.into_iter().find(|id| host::has_element(&["#", id].concat())) {
         host::focus(button);
     }
 }

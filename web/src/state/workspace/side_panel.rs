@@ -1,44 +1,9 @@
 //! The side panel: its tabs, and the selection of a panel.
 
-use leptos::prelude::*;
-
-use super::{Card, FIRST_TAB, Workspace};
-use crate::dom::browser;
+use super::{Card, EVENT_LIST, FIRST_TAB, INSPECT, PanelId, Workspace};
 use crate::host::{self, scheduler};
-use crate::signal::SetIfNew as _;
-use crate::state::keymap::Command;
+use crate::signal::*;
 use crate::state::page::Page;
-
-pub use super::{EVENT_LIST, INSPECT, PROGRAM, PanelId, RULES, SETTINGS};
-
-/// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
-///
-/// ```ignore
-/// pub const PANEL: Panel = Panel {
-///     id: PanelId("about"),
-///     title: "About",
-///     view: || view! { <About /> }.into_any(),
-///     open: |_| (),
-///     needs: None,
-/// };
-///
-/// #[component]
-/// fn About() -> impl IntoView {
-///     view! { <p>{t("This cluster runs in your browser.")}</p> }
-/// }
-/// ```
-pub struct Panel {
-    /// Its name.
-    pub id: PanelId,
-    /// The text of its tab.
-    pub title: &'static str,
-    /// Builds its content each time it is opened.
-    pub view: fn() -> AnyView,
-    /// Runs when its tab is pressed, before the panel appears.
-    pub open: fn(Page),
-    /// The command that must be allowed in an embed with this panel.
-    pub needs: Option<Command>,
-}
 
 impl PanelId {
     /// Returns true if the panel is one of the tools, which load later. Inspect and Events are not.
@@ -59,11 +24,7 @@ pub fn first_tab(is_embed: bool) -> PanelId {
 
 /// Scrolls the side panel to its top. The panels share one scrolling element, which the event list leaves at its end.
 pub fn scroll_to_top() {
-    scheduler::soon(|| {
-        if let Some(pane) = browser::by_id("pane") {
-            pane.set_scroll_top(0);
-        }
-    });
+    scheduler::soon(|| host::scroll_to_top("pane"));
 }
 
 impl Page {

@@ -1,12 +1,12 @@
 //! The first run and the keys of an embed that replaces an iframe of RaftScope, an earlier visualization of Raft.
 
-use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::{Action, Who};
 
 use super::raftscope;
+use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
