@@ -11,7 +11,7 @@ use super::keys;
 use super::window_events::TEXT_FIELDS;
 use crate::dom::browser;
 use crate::dom::events::{intercept, swallow};
-use crate::signal::{SetIfNew as _, react};
+use crate::signal::react;
 use crate::state::keymap::{self, Command};
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -67,7 +67,7 @@ fn handle_key(page: Page, event: &KeyboardEvent) {
     {
         swallow(event);
         // The browser reports a closed dialog only with the next frame.
-        page.dialog.set_if_new(None);
+        page.close_dialog();
         page.command(command);
     }
 }

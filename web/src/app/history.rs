@@ -219,7 +219,7 @@ pub fn return_from_dialog(page: Page) -> bool {
 
     keep_run(page);
     history(page).entry.replace(behind);
-    page.dialog.set(None);
+    page.close_dialog();
     true
 }
 

@@ -179,7 +179,7 @@ pub fn EmbedHalt() -> impl IntoView {
 
     view! {
         // A run can halt at its start. A click here then removes the poster, the play button above the picture.
-        <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.poster.set(false)>
+        <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.hide_poster()>
             <Anew view=card />
         </section>
     }

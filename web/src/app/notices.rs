@@ -49,7 +49,7 @@ fn NoticeCard(notice: Notice) -> impl IntoView {
     view! {
         <div class=if is_info { "notice calm" } else { "notice" } role=if is_info { "status" } else { "alert" }>
             <b>{t(head)}</b>
-            <CloseButton name="Dismiss" close=move || page.notice.set(None) />
+            <CloseButton name="Dismiss" close=move || page.dismiss_notice() />
             <p>{t(text)} {quote}</p>
         </div>
     }

@@ -29,7 +29,7 @@ pub(super) fn open_overlay(page: Page, overlay: &Overlay, is_return: bool) -> bo
         | Overlay::CompareModes(_) => {
             if !compare::choice::reopen(page, overlay, is_return) {
                 // The link is valid, and its run stays.
-                page.dialog.set(None);
+                page.close_dialog();
                 return true;
             }
         }
@@ -41,8 +41,11 @@ pub(super) fn open_overlay(page: Page, overlay: &Overlay, is_return: bool) -> bo
     }
 
     if is_valid {
-        page.dialog_content.set(Some(overlay.clone()));
-        page.dialog.set(screen_route::dialog_of(overlay));
+        page.set_dialog_content(overlay.clone());
+        match screen_route::dialog_of(overlay) {
+            Some(dialog) => page.open_dialog(dialog),
+            None => page.close_dialog(),
+        }
     }
     is_valid
 }

@@ -88,7 +88,7 @@ fn has_mark_since_opening(page: Page) -> bool {
 fn go_to_turning_point(page: Page, direction: Direction) {
     if direction == Direction::Forward {
         page.unfold_story();
-        page.is_menu_open.set(false);
+        page.hide_menu();
         return page.change(Playback::go_to_next_turning_point);
     }
 

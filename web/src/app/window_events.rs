@@ -5,7 +5,6 @@ use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::keys;
 use crate::dom::{browser, js};
-use crate::signal::SetIfNew as _;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 
@@ -27,7 +26,7 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
         return;
     }
     // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
-    page.dialog.set_if_new(None);
+    page.close_dialog();
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
 
     let is_typing = pressed != "Escape" && target.as_ref().is_some_and(|target| is_for_field(target, command));
@@ -81,6 +80,6 @@ pub fn close_outside(page: Page, target: Option<Element>) {
     let Some(element) = target else { return };
     let is_on_popover_or_button = browser::closest(&element, ".pops, .fault[aria-haspopup]").is_some();
     if !is_on_popover_or_button {
-        page.popover.set_if_new(None);
+        page.hide_popover();
     }
 }

@@ -9,7 +9,7 @@ use raft_sim_scenario::Protocol;
 use super::comparison::Pairing;
 use super::text as texts;
 use crate::signal::*;
-use crate::state::page::{Dialog, Page};
+use crate::state::page::Page;
 use crate::state::playback::Playback;
 use crate::state::run::comparison::GivenRuns;
 
@@ -90,18 +90,15 @@ fn branch_or_given_runs(last_shown: Option<Pairing>, branch_count: usize, is_ret
 
 /// Opens the dialog, or shows other runs in it, and lets the URL name them.
 pub fn show(page: Page, pairing: Pairing) {
-    page.contrast.set_if_new(pairing.contrast());
-    page.dialog_content.set_if_new(Some(match pairing {
+    let contrast = pairing.contrast();
+    let content = match pairing {
         // No URL contains these runs, but Back needs one to close the dialog.
         Pairing::Branch(_) | Pairing::Given(_) => Overlay::CompareBranch,
         Pairing::Contrast(_) => Overlay::CompareSettings,
         Pairing::Raft => Overlay::CompareProgram,
         Pairing::Rules => Overlay::CompareRules,
         Pairing::Modes(workload) => Overlay::CompareModes(workload),
-    }));
+    };
     page.state::<Chosen>().0.set(Some(pairing));
-
-    page.pause_behind_dialog();
-    page.popover.set(None);
-    page.dialog.set_if_new(Some(Dialog::Compare));
+    page.open_comparison(content, contrast);
 }

@@ -203,7 +203,7 @@ fn place_marks(marks: &[LoadMark], span: Time, width: f64, has_second_row: bool)
 }
 
 fn go_to(page: Page, time: Time) {
-    page.poster.set(false);
+    page.hide_poster();
     page.pause();
     page.seek(time);
 }

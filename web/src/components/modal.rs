@@ -49,7 +49,7 @@ pub fn Modal(
             dialog.close();
         }
     };
-    let forget_dialog = move |_| page.dialog.set(None);
+    let forget_dialog = move |_| page.close_dialog();
     // A click on the backdrop has the dialog itself as its target, because the content covers the dialog.
     let close_on_backdrop = move |event: MouseEvent| {
         if event.target() == event.current_target() {
@@ -90,7 +90,7 @@ pub fn DialogButton(
     #[prop(optional)] class: Option<&'static str>,
 ) -> impl IntoView {
     let page = use_page();
-    let open = move |_| scheduler::soon(move || page.dialog.set(Some(dialog)));
+    let open = move |_| scheduler::soon(move || page.open_dialog(dialog));
 
     view! {
         <button class=class aria-haspopup="dialog" on:click=open>
@@ -103,7 +103,7 @@ pub fn DialogButton(
 #[component]
 pub fn HelpButton() -> impl IntoView {
     let page = use_page();
-    let open = move |_| page.dialog.set(Some(Dialog::Help));
+    let open = move |_| page.open_dialog(Dialog::Help);
 
     view! {
         <button class="quiet help" aria-haspopup="dialog" aria-label=t("Help: legend and keys") on:click=open>

@@ -25,9 +25,9 @@ pub fn PopoverButton(
 
     let toggle = move |_| {
         if untrack(is_open) {
-            page.popover.set(None);
+            page.hide_popover();
         } else {
-            page.popover.set(Some(popover));
+            page.open_popover(popover);
             host::focus_first_in(".pop");
         }
     };

@@ -153,7 +153,7 @@ pub fn PartitionCard() -> impl IntoView {
     };
     let heal = move |_| {
         page.heal();
-        page.popover.set(None);
+        page.hide_popover();
     };
 
     let summary = move || {
@@ -196,7 +196,7 @@ fn HowToDraw() -> impl IntoView {
     }
 
     let draw_wall = move |_| {
-        page.popover.set(None);
+        page.hide_popover();
         page.ask_views(ViewTask::DrawCut);
     };
 

@@ -75,7 +75,7 @@ fn MeasuredElections(timing: Memo<Timing>) -> impl IntoView {
 
     let open = move |election: Election| {
         let scenario = election_sampling::of_seed(&setup.get_untracked(), election.seed);
-        page.popover.set(None);
+        page.hide_popover();
         // The run opens where its election ends, or where the sampling gave up on it.
         let is_playing = false;
         page.enter_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), is_playing);

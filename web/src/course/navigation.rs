@@ -43,9 +43,9 @@ pub fn open(page: Page, route: &Route) -> bool {
 
     page.enter(Activity::Lesson(lesson.clone()));
     show(page, lesson, Motion::Jump);
-    page.notice.set(None);
-    page.poster.set(false);
-    page.tried.update(|tried| tried.course = true);
+    page.dismiss_notice();
+    page.hide_poster();
+    page.note_tried(|tried| tried.course = true);
     true
 }
 

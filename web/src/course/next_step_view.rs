@@ -87,7 +87,7 @@ fn carry_out(page: Page, tour_action: TourAction) {
             page.go(chapter_link::next_chapter());
             return;
         }
-        TourAction::Share => return page.dialog.set(Some(Dialog::Share)),
+        TourAction::Share => return page.open_dialog(Dialog::Share),
     }
 
     page.play();

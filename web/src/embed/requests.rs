@@ -44,7 +44,7 @@ pub fn execute(page: Page, request: Request, reply: Reply) {
         }
         Request::Step(events) => return reply(Ok(Answer::Events(page.step(events)))),
         Request::Seek(to) => {
-            page.poster.set(false);
+            page.hide_poster();
             stops::seek(page, to);
         }
         Request::Speed(pace) => page.set_pace(Some(pace)),
@@ -84,7 +84,7 @@ fn play(page: Page) {
 
 /// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.
 fn load(page: Page, task: Task, reply: Reply) {
-    page.notice.set(None);
+    page.dismiss_notice();
     opening::set_unread(page, false);
     let is_accepted = page.dispatch(task);
 

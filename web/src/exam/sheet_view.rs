@@ -40,7 +40,7 @@ fn SheetForm(given: Sheet) -> impl IntoView {
 
     // Some students hand in the URL.
     let page = use_page();
-    react(move || page.dialog_content.set_if_new(Some(Overlay::Sheet(sheet.with(Sheet::link)))));
+    react(move || page.set_dialog_content(Overlay::Sheet(sheet.with(Sheet::link))));
 
     view! {
         <div class="exam">

@@ -47,7 +47,7 @@ pub fn ExamDialog() -> impl IntoView {
     let chosen = page.state::<ChosenExam>();
 
     chosen.store();
-    page.dialog_content.set(Some(Overlay::MakeExam));
+    page.set_dialog_content(Overlay::MakeExam);
 
     // Returns the click handler for a file, which is built from the exam and the page's URL. With an error in a field,
     // the file would have another number than the screen.

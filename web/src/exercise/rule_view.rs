@@ -142,7 +142,7 @@ fn ShareButton(is_right: Memo<bool>) -> impl IntoView {
     let is_solution = move || is_right.get() && !work(page).with(|work| work.shows_other);
     view! {
         <When holds=move || is_solution() && page.embed_options.allows(Command::Share)>
-            <button id=SHARE class="small" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
+            <button id=SHARE class="small" on:click=move |_| page.open_dialog(Dialog::Share)>
                 {t(exercise_text::SHARE)}
             </button>
         </When>

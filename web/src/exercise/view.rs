@@ -217,7 +217,7 @@ pub(super) fn StudentsLinkButton() -> impl IntoView {
     react(move || {
         let has_failed = copy_status.with(|status| !["", COPIED].contains(status));
         if has_failed {
-            page.dialog.set(Some(Dialog::Share));
+            page.open_dialog(Dialog::Share);
         }
     });
 
@@ -253,7 +253,7 @@ fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> i
 
     let share_button = can_share.then(|| {
         view! {
-            <button class="primary" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
+            <button class="primary" on:click=move |_| page.open_dialog(Dialog::Share)>
                 {t(texts::SHARE)}
             </button>
         }

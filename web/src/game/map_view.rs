@@ -61,7 +61,7 @@ fn level_map(page: Page, linked: RwSignal<Option<Solutions>>) -> impl IntoView {
         for win in &wins {
             table::store_win(page, win.clone());
         }
-        page.dialog_content.set(Some(Overlay::Map));
+        page.set_dialog_content(Overlay::Map);
         linked.set(None);
     };
     let main_action = if is_linked {

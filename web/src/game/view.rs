@@ -62,7 +62,7 @@ pub fn LevelHead() -> impl IntoView {
 fn ShareButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="quiet" aria-haspopup="dialog" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
+        <button class="quiet" aria-haspopup="dialog" on:click=move |_| page.open_dialog(Dialog::Share)>
             {t("Share")}
         </button>
     }

@@ -13,23 +13,9 @@ use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::selection::Selection;
 use crate::state::selection::highlight::Highlight;
-use crate::state::workspace::Fold;
 
 /// The maximum number of entries that the highlight *Commit* describes.
 const MAX_ENTRY_LINES: usize = 8;
-
-/// Opens a highlight, or closes it for `None`.
-pub(super) fn set_highlight(page: Page, highlight: Option<Highlight>) {
-    page.is_menu_open.set(false);
-    if highlight.is_some() {
-        page.show_tools();
-        page.arrange(|workspace| workspace.fold = Fold::Open);
-    }
-
-    page.highlight.set(highlight);
-    say(page);
-    page.refresh();
-}
 
 /// Opens the highlight of a key. The same key closes it.
 pub fn command(page: Page, command: Command) {
@@ -49,7 +35,7 @@ pub fn command(page: Page, command: Command) {
         }
         _ => Some(Highlight::Commit),
     };
-    set_highlight(page, highlight);
+    page.set_highlight(highlight);
 }
 
 /// Announces the first line of the highlight to screen readers.

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_core::ServerId;
 
-use super::commands::{lines, set_highlight};
+use super::commands::lines;
 use super::text as texts;
 use crate::components::reference_view::WithReferences;
 use crate::dom::flow::Repeat;
@@ -50,7 +50,7 @@ pub fn HighlightPanel() -> impl IntoView {
         <section class="lens" aria-label=t(texts::HIGHLIGHTS)>
             <div class="lens-head">
                 {CHOICES.map(choice).collect_view()} <span class="space" />
-                <CloseButton name=texts::CLOSE close=move || set_highlight(page, None) />
+                <CloseButton name=texts::CLOSE close=move || page.set_highlight(None) />
             </div>
             <ul>
                 <Repeat count=move || lines.with(Vec::len) let:n>

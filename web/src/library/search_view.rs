@@ -276,8 +276,8 @@ pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
             page.show_panel(PROGRAM);
         }
         Opens::SlowWrites => _ = page.dispatch(Task::ExplainSlowWrites),
-        Opens::Exercises => page.dialog.set(Some(Dialog::Teach)),
-        Opens::Legend => page.dialog.set(Some(Dialog::Help)),
+        Opens::Exercises => page.open_dialog(Dialog::Teach),
+        Opens::Legend => page.open_dialog(Dialog::Help),
         Opens::PossibleLogs => _ = page.dispatch(Task::OpenLink(crate::text::common::SAMPLE_LOGS.into())),
     });
 }

@@ -63,7 +63,7 @@ pub fn open_backup(page: Page, file: File) {
         return list.import(file);
     }
     dropped.file.replace(Some(file));
-    page.dialog.set_if_new(Some(Dialog::SavedWork));
+    page.open_dialog(Dialog::SavedWork);
 }
 
 /// The message below the form of the dialog.

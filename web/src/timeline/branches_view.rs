@@ -174,7 +174,7 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
     };
     let open_button = |index: usize| {
         let open = move |_| {
-            page.popover.set(None);
+            page.hide_popover();
             page.apply(Edit::TakeBranch(index));
             host::focus("play");
         };

@@ -275,7 +275,7 @@ fn spot_under(page: Page, bar: Placement, event: &PointerEvent) -> Spot {
 
 /// Goes to a time, and removes the poster of an embed.
 fn seek(page: Page, to: Time) {
-    page.poster.set(false);
+    page.hide_poster();
     page.seek(to);
 }
 

@@ -77,7 +77,7 @@ pub fn ended(page: Page, result: SearchEnd) {
 
 /// Starts a search that covers at most this simulated time.
 pub fn start_search(page: Page, goal: Goal, within: Time, in_vain: InVain, find: Find) {
-    page.poster.set(false);
+    page.hide_poster();
     page.change(|playback| playback.start_search(goal, within, in_vain));
     show_status(page, find);
 }

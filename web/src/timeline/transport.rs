@@ -221,7 +221,7 @@ pub fn PlaygroundLink() -> impl IntoView {
 
 /// Takes a step, and announces its effect.
 fn step_with(page: Page, step: fn(&mut Playback)) {
-    page.poster.set(false);
+    page.hide_poster();
     page.change(step);
     page.dispatch(Task::SayStep);
 }

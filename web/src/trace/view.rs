@@ -29,7 +29,7 @@ struct DroppedLogs(RefCell<Vec<File>>);
 /// Opens the dialog with these files.
 pub fn open(page: Page, files: Vec<File>) {
     page.state::<DroppedLogs>().0.replace(files);
-    page.dialog.set(Some(Dialog::Trace));
+    page.open_dialog(Dialog::Trace);
 }
 
 /// Opens the dialog with the text of a log.

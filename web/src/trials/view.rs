@@ -58,7 +58,7 @@ fn start(page: Page, trial: &'static Trial) {
     // The new run replaces the clicked button, whose event must end first.
     scheduler::soon(move || {
         page.go(start_route(page, trial));
-        page.poster.set(page.embed_options.poster);
+        page.restore_poster();
         host::focus_soon(HEADING);
     });
 }

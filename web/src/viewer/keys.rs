@@ -1,13 +1,12 @@
 //! The effect of the keys in the viewer.
 
-use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::Page;
 use crate::state::place::activity::END;
 use crate::state::playback::{Autoplay, StoryCommand};
 
 pub(super) fn toggle_autoplay(page: Page) {
-    page.poster.set(false);
+    page.hide_poster();
     page.change(|playback| playback.autoplay(if playback.is_playing() { Autoplay::Off } else { Autoplay::All }));
 }
 

@@ -140,7 +140,7 @@ fn begin_visit(page: Page, store: StoryStore) {
 /// Goes to the start, and opens its table.
 pub(super) fn open(page: Page) {
     let steps = steps_before_moves(&page.scenario());
-    page.is_menu_open.set(false);
+    page.hide_menu();
     page.change(|playback| playback.show_steps(steps));
 
     draft(page).is_open.set(true);

@@ -180,7 +180,7 @@ pub(super) fn leave_field() -> Option<HtmlElement> {
 /// Undoes or redoes an edit.
 fn step_history(page: Page, undo_or_redo: fn(&mut Editor)) {
     let field = leave_field();
-    page.is_menu_open.set(false);
+    page.hide_menu();
     draft::draft(page).refusal.set(None);
     session::edit(page, undo_or_redo);
 

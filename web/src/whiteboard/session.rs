@@ -421,7 +421,7 @@ fn follow_sandbox(page: Page) {
     if loses_captions {
         page.inform(text!("This run continues without some captions."), texts::way_to_captions(old.is_saved()));
     } else {
-        page.notice.set(None);
+        page.dismiss_notice();
     }
 
     if old.id.is_some() {

@@ -152,7 +152,7 @@ pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<ListedStop> {
 pub(super) fn show(page: Page, stop: &ListedStop) {
     if let Some(event) = stop.event {
         draft::close(page);
-        page.is_menu_open.set_if_new(false);
+        page.hide_menu();
         page.change(|playback| {
             playback.seek_event(event);
             if !playback.open_kept_card() {

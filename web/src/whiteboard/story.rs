@@ -29,7 +29,7 @@ pub(super) fn show_end(page: Page) {
 /// Goes to the moment after a number of steps.
 pub(super) fn show_steps(page: Page, steps: usize) {
     draft::close(page);
-    page.is_menu_open.set_if_new(false);
+    page.hide_menu();
     page.change(|playback| playback.show_steps(steps));
 }
 
@@ -83,7 +83,7 @@ pub fn follow(page: Page, store: StoryStore) {
         if page.dialog.get() == Some(Dialog::Share)
             && let Some(why) = draft::draft(page).problem.get_untracked()
         {
-            page.dialog.set(None);
+            page.close_dialog();
             draft::draft(page).is_asked.set_if_new(false);
             page.inform(text!("Correct the start before you share it."), why);
         }
@@ -92,7 +92,7 @@ pub fn follow(page: Page, store: StoryStore) {
     // The whiteboard does not play, so an embed skips the poster that would start the run.
     react(move || {
         if page.poster.get() {
-            page.poster.set(false);
+            page.hide_poster();
         }
     });
 }

@@ -282,7 +282,7 @@ fn UsesOfStops(present: fn(Page), shows_parts: RwSignal<bool>) -> impl IntoView 
     let button = move |words: &'static str, form: Option<Form>| {
         let open = move |_| match form {
             Some(form) => page.share_as(form),
-            None => page.dialog.set(Some(Dialog::Share)),
+            None => page.open_dialog(Dialog::Share),
         };
         view! {
             <button aria-haspopup="dialog" on:click=open>

@@ -218,7 +218,7 @@ fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
         }
 
         chosen.change(|changed| *changed = exam);
-        scheduler::soon(move || page.dialog.set(Some(Dialog::Exam)));
+        scheduler::soon(move || page.open_dialog(Dialog::Exam));
     };
 
     view! {

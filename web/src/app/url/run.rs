@@ -154,7 +154,7 @@ fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle
         require_chunk(&WHITEBOARD)?;
     }
 
-    page.notice.set(None);
+    page.dismiss_notice();
     let lacks_program = route.needs_program && whole.extras.servers != Servers::Program && host::served_key().is_none();
     let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, whole);
@@ -202,14 +202,14 @@ fn show_story(page: Page, route: Route, run: OpenRun) -> Result<(), Obstacle> {
     let position =
         stop::linked_position(&route, &run.scenario).map_err(|unknown| Obstacle::Refused(Refusal::Stop(unknown)))?;
 
-    page.notice.set(None);
+    page.dismiss_notice();
     page.set_edits_story(false);
     page.enter(Activity::of_run(&route, sandbox, RunKind::Other, false));
     page.open_run(run, Time::ZERO, false);
 
     // The story's cover does the job of a poster, so there is none unless the embed asks for it.
     if host::query("poster").is_none() {
-        page.poster.set(false);
+        page.hide_poster();
     }
     page.show_linked_diagram(route.diagram);
     page.begin_reading(position);
@@ -304,7 +304,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, whole: OpenRun) {
     let starts_playing = !matches!(opening, Opening::Linked | Opening::Task) && !page.is_embed;
 
     if kind == RunKind::Home {
-        page.tried.update(|tried| tried.recall(&run));
+        page.note_tried(|tried| tried.recall(&run));
     }
     page.set_edits_story(route.saved_story.is_some() && !run.is_drawn());
     // `enter` writes the old run into the browser's history, so it comes before `open_run`.
@@ -353,7 +353,7 @@ fn go_to_moment(page: Page, view: &View, is_drawn: bool) {
         page.change(Playback::show_first_stop);
         if !is_on_whiteboard {
             // The poster would cover the first stop, and its button would skip it.
-            page.poster.set(false);
+            page.hide_poster();
             page.change(Playback::halt_at_event);
         }
     }

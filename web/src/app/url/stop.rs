@@ -9,8 +9,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::signal::*;
-use crate::state::page::{Notice, Page};
+use crate::state::page::Page;
 use crate::state::place::activity::{has_moment, stop_position};
 
 /// A linked stop that its story does not have.
@@ -34,13 +33,7 @@ impl UnknownStop {
     /// success of the command `load` with such a link.
     pub(super) fn show_as_ignored(&self, page: Page) {
         let head = text!("This embed ignores the stop in its link.");
-        page.notice.set(Some(Notice {
-            head,
-            text: self.advice(),
-            quote: self.quote(),
-            is_info: true,
-            ..Notice::default()
-        }));
+        page.inform_with_quote(head, self.advice(), self.quote());
     }
 }
 

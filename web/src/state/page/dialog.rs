@@ -2,6 +2,9 @@
 
 use std::cell::Cell;
 
+use raft_sim_engine::share_link::route::Overlay;
+use raft_sim_engine::timeline::compare::Contrast;
+
 use super::Page;
 use crate::host::scheduler;
 use crate::signal::*;
@@ -38,12 +41,36 @@ pub enum Dialog {
 }
 
 impl Page {
+    /// Opens a dialog in place of any other.
+    pub fn open_dialog(&self, dialog: Dialog) {
+        self.dialog.set(Some(dialog));
+    }
+
+    /// Closes the open dialog, if there is one.
+    pub fn close_dialog(&self) {
+        self.dialog.set_if_new(None);
+    }
+
+    /// Names the content of a dialog whose URL depends on it.
+    pub fn set_dialog_content(&self, content: Overlay) {
+        self.dialog_content.set_if_new(Some(content));
+    }
+
+    /// Pauses, and opens the dialog that compares runs. One that is open stays, and shows the other runs.
+    pub fn open_comparison(&self, content: Overlay, contrast: Option<Contrast>) {
+        self.contrast.set_if_new(contrast);
+        self.set_dialog_content(content);
+        self.pause_behind_dialog();
+        self.hide_popover();
+        self.dialog.set_if_new(Some(Dialog::Compare));
+    }
+
     /// Closes the open dialog, then calls a function. Both wait until the current click has been handled, because
     /// closing removes the elements through which it bubbles.
     pub fn leave_dialog(&self, then: impl FnOnce() + 'static) {
         let page = *self;
         scheduler::soon(move || {
-            page.dialog.set(None);
+            page.close_dialog();
             then();
         });
     }

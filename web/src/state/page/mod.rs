@@ -1,6 +1,7 @@
 //! [`Page`], the handle by which every component reaches the shared state. This state has three parts:
 //!
-//! - [`PageState`] has the signals, to which views subscribe.
+//! - [`PageState`] has the signals, to which views subscribe. One with a rule about it is [`Published`], and changes
+//!   only through a method.
 //! - [`Model`] has the run and everything else that changes with each frame, which is too often for signals.
 //!   [`Page::refresh`] draws it, and copies the values that views need into the signals.
 //! - [`Page::state`] returns the state of a single feature.
@@ -8,6 +9,7 @@
 //! The other modules of `state` add the methods of [`Page`], one topic each.
 
 mod model;
+mod published;
 mod refresh;
 mod publish;
 mod dialog;
@@ -50,6 +52,7 @@ pub use dialog::{Dialog, MissingContent};
 pub use event_list::{EventLine, EventList};
 pub use model::Model;
 pub use notice::{Notice, Topic};
+pub use published::Published;
 
 /// The id of the element that describes the picture in words.
 pub const PICTURE_SUMMARY: &str = "picture-summary";
@@ -92,7 +95,7 @@ pub struct PageState {
     /// The thing that is open. Only `navigation.rs` writes it.
     pub(super) activity: RwSignal<Activity>,
     /// The number of activities entered so far. State that is valid for only one visit stores this number.
-    pub visit: RwSignal<u32>,
+    pub visit: Published<u32>,
     /// True during a presentation.
     pub(super) is_presenting: RwSignal<bool>,
     /// The layout of the activity.
@@ -107,13 +110,13 @@ pub struct PageState {
     pub answer: Memo<Option<ShownAnswer>>,
 
     /// The servers, clients and links, as far as they change with an event.
-    pub cluster: RwSignal<ClusterState>,
+    pub cluster: Published<ClusterState>,
     /// The indexes that the logs show.
     pub columns: RwSignal<Columns>,
     /// The areas of the servers while a menu or a lesson is open; none while they slide.
     pub seats: RwSignal<Vec<Rect>>,
     /// The servers and clients of the present moment.
-    pub roster: RwSignal<Roster>,
+    pub roster: Published<Roster>,
     /// The visible sentences that emphasize parts of the picture: the id of each, and the things that it names.
     pub sentences: RwSignal<Vec<(u32, Vec<Mention>)>>,
     /// True if the user has asked to draw a partition. A finger then draws, and does not scroll.
@@ -122,28 +125,28 @@ pub struct PageState {
     pub logs_from: RwSignal<Option<u64>>,
 
     /// True while time runs.
-    pub playing: RwSignal<bool>,
+    pub playing: Published<bool>,
     /// The speed of simulated time; `None` for the automatic pace.
-    pub pace: RwSignal<Option<Pace>>,
+    pub pace: Published<Option<Pace>>,
     /// The reason why the run waits for the user.
-    pub halt: RwSignal<Option<Halt>>,
+    pub halt: Published<Option<Halt>>,
     /// The position in the story, while the run is in the viewer.
-    pub bookmark: RwSignal<Option<Bookmark>>,
+    pub bookmark: Published<Option<Bookmark>>,
     /// The scenario's title.
-    pub title: RwSignal<String>,
+    pub title: Published<String>,
     /// The description of the scenario.
-    pub about: RwSignal<Vec<String>>,
+    pub about: Published<Vec<String>>,
 
     /// The selected object.
-    pub selection: RwSignal<Option<Selection>>,
+    pub selection: Published<Option<Selection>>,
     /// True if its menu is open.
-    pub is_menu_open: RwSignal<bool>,
+    pub is_menu_open: Published<bool>,
     /// True from a press on an object until its card, which may still be loading, has taken the focus.
     pub card_wants_focus: RwSignal<bool>,
     /// The current highlight.
-    pub highlight: RwSignal<Option<Highlight>>,
+    pub highlight: Published<Option<Highlight>>,
     /// The fact under the pointer, and the fact that a click keeps emphasized in every picture.
-    pub focus: RwSignal<Focus>,
+    pub focus: Published<Focus>,
     /// The messages that can be selected.
     pub targets: RwSignal<Vec<Target>>,
 
@@ -152,37 +155,37 @@ pub struct PageState {
     /// True if the event list also shows routine events.
     pub shows_routine_events: RwSignal<bool>,
     /// The version of the scrub bar's marks, and its time span. It changes whenever the bar must be drawn again.
-    pub scrub_bar: RwSignal<(u64, Time)>,
+    pub scrub_bar: Published<(u64, Time)>,
     /// The version of the run on the page: see `Playback::version`.
-    pub version: RwSignal<u64>,
+    pub version: Published<u64>,
     /// The current event and time. It changes at most ten times per second, and with the version of the run.
-    pub moment: RwSignal<(u64, Time)>,
+    pub moment: Published<(u64, Time)>,
 
     /// The open dialog.
-    pub dialog: RwSignal<Option<Dialog>>,
+    pub dialog: Published<Option<Dialog>>,
     /// The latest content of a dialog whose URL depends on its content.
-    pub dialog_content: RwSignal<Option<Overlay>>,
+    pub dialog_content: Published<Option<Overlay>>,
     /// The setting that the comparison dialog shows or showed last.
-    pub contrast: RwSignal<Option<Contrast>>,
+    pub contrast: Published<Option<Contrast>>,
     /// The open card of the control bar.
-    pub popover: RwSignal<Option<Popover>>,
+    pub popover: Published<Option<Popover>>,
     /// The number of other branches.
-    pub branches: RwSignal<usize>,
+    pub branches: Published<usize>,
     /// True if the scenario sets timers or delays.
-    pub fixed_times: RwSignal<bool>,
+    pub fixed_times: Published<bool>,
     /// The current notice.
-    pub notice: RwSignal<Option<Notice>>,
+    pub notice: Published<Option<Notice>>,
     /// True while a lesson is on the way to its stop, moving or paused.
-    pub is_between_stops: RwSignal<bool>,
+    pub is_between_stops: Published<bool>,
     /// The current announcement for screen readers.
     pub announcement: RwSignal<Text>,
 
     /// The open parts of the sandbox. [`Page::arrange`] changes them.
-    pub workspace: RwSignal<Workspace>,
+    pub workspace: Published<Workspace>,
     /// A counter that changes with the language. All texts are then written again.
     pub language: RwSignal<u32>,
     /// The actions that the user has tried.
-    pub tried: RwSignal<Tried>,
+    pub tried: Published<Tried>,
 
     /// True for an embed.
     pub is_embed: bool,
@@ -192,7 +195,7 @@ pub struct PageState {
     /// user's actions do not rearrange the picture.
     pub(super) needs_rows: RwSignal<bool>,
     /// True while the embed waits behind its poster: a title and a play button.
-    pub poster: RwSignal<bool>,
+    pub poster: Published<bool>,
 }
 
 impl Page {
@@ -210,53 +213,53 @@ impl Page {
             hooks,
             model: StoredValue::new_local(model),
             activity,
-            visit: RwSignal::new(0),
+            visit: Published::new(0),
             is_presenting,
             layout: Memo::new(move |_| activity.get().layout(is_presenting.get())),
             lesson: Memo::new(move |_| if let Activity::Lesson(lesson) = activity.get() { Some(lesson) } else { None }),
             game: Memo::new(move |_| if let Activity::Level(game) = activity.get() { Some(game) } else { None }),
             library_scenario: Memo::new(move |_| activity.get().sandbox()?.library_scenario),
             answer: Memo::new(move |_| activity.get().sandbox()?.answer.clone()),
-            cluster: RwSignal::default(),
+            cluster: Published::default(),
             columns: RwSignal::default(),
-            roster: RwSignal::default(),
+            roster: Published::default(),
             sentences: RwSignal::default(),
             seats: RwSignal::default(),
             is_drawing: RwSignal::new(false),
             logs_from: RwSignal::new(None),
-            playing: RwSignal::new(false),
-            pace: RwSignal::new(None),
-            halt: RwSignal::new(None),
-            bookmark: RwSignal::new(None),
-            title: RwSignal::default(),
-            about: RwSignal::default(),
-            selection: RwSignal::new(None),
-            is_menu_open: RwSignal::new(false),
+            playing: Published::new(false),
+            pace: Published::new(None),
+            halt: Published::new(None),
+            bookmark: Published::new(None),
+            title: Published::default(),
+            about: Published::default(),
+            selection: Published::new(None),
+            is_menu_open: Published::new(false),
             card_wants_focus: RwSignal::new(false),
-            highlight: RwSignal::new(None),
-            focus: RwSignal::default(),
+            highlight: Published::new(None),
+            focus: Published::default(),
             targets: RwSignal::default(),
             event_list: RwSignal::default(),
             shows_routine_events: RwSignal::new(false),
-            scrub_bar: RwSignal::new((0, Time::ZERO)),
-            version: RwSignal::new(0),
-            moment: RwSignal::new((0, Time::ZERO)),
-            dialog: RwSignal::new(None),
-            dialog_content: RwSignal::new(None),
-            contrast: RwSignal::new(None),
-            popover: RwSignal::new(None),
-            branches: RwSignal::new(0),
-            fixed_times: RwSignal::new(false),
-            notice: RwSignal::new(None),
-            is_between_stops: RwSignal::default(),
+            scrub_bar: Published::new((0, Time::ZERO)),
+            version: Published::new(0),
+            moment: Published::new((0, Time::ZERO)),
+            dialog: Published::new(None),
+            dialog_content: Published::new(None),
+            contrast: Published::new(None),
+            popover: Published::new(None),
+            branches: Published::new(0),
+            fixed_times: Published::new(false),
+            notice: Published::new(None),
+            is_between_stops: Published::default(),
             announcement: RwSignal::default(),
-            workspace: RwSignal::new(first_workspace(is_embed, embed_options)),
+            workspace: Published::new(first_workspace(is_embed, embed_options)),
             language: RwSignal::new(0),
-            tried: RwSignal::default(),
+            tried: Published::default(),
             is_embed,
             embed_options,
             needs_rows: RwSignal::new(false),
-            poster: RwSignal::new(embed_options.poster),
+            poster: Published::new(embed_options.poster),
         };
 
         // The state lives as long as the tab. Leaking it makes `Page` a `Copy` value for every closure.

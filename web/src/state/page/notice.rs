@@ -64,6 +64,16 @@ impl Page {
         self.notice.set(Some(error));
     }
 
+    /// Shows a notice that is not an error, and quotes the input that it is about.
+    pub fn inform_with_quote(&self, head: Text, text: Text, quote: String) {
+        self.notice.set(Some(Notice { head, text, quote, is_info: true, ..Notice::default() }));
+    }
+
+    /// Removes the notice, if there is one.
+    pub fn dismiss_notice(&self) {
+        self.notice.set_if_new(None);
+    }
+
     /// Returns true if the notice has this topic, and does not subscribe to that.
     pub fn has_notice(&self, topic: Topic) -> bool {
         self.notice.with_untracked(|notice| notice.as_ref().is_some_and(|notice| notice.topic == topic))

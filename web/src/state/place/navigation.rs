@@ -79,7 +79,7 @@ impl Page {
             workspace.tab = if workspace.edits_story() { STOPS } else { first_tab(self.is_embed) }
         });
         self.leave_card();
-        self.popover.set_if_new(None);
+        self.hide_popover();
         self.highlight.set_if_new(None);
     }
 
@@ -190,8 +190,8 @@ impl Page {
             self.update(|model| model.is_untouched = was_untouched);
         }
 
-        self.is_menu_open.set_if_new(false);
-        self.notice.set_if_new(None);
+        self.hide_menu();
+        self.dismiss_notice();
         self.enter_with(Activity::Library(Box::new(OpenLibrary { section, behind, last_story })), &|_| ());
     }
 
@@ -207,7 +207,7 @@ impl Page {
     pub fn present(&self, starts: bool) {
         if self.activity.with_untracked(|activity| activity.layout(starts)) != self.layout.get_untracked() {
             self.leave_card();
-            self.popover.set_if_new(None);
+            self.hide_popover();
             self.is_presenting.set(starts);
             self.adapt_playback();
         }

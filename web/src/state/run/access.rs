@@ -98,7 +98,9 @@ impl Page {
     pub(crate) fn show_new_run(&self, at: Time, playing: bool) {
         self.needs_rows.set_if_new(self.opens_with_logs(&self.scenario()));
         // An error can be the reason why this run opens.
-        self.notice.maybe_update(|notice| notice.take_if(|notice| notice.is_info).is_some());
+        if self.notice.with_untracked(|notice| notice.as_ref().is_some_and(|notice| notice.is_info)) {
+            self.dismiss_notice();
+        }
 
         self.update(|model| {
             model.is_untouched = false;
@@ -154,7 +156,7 @@ impl Page {
         self.version.set_if_new(playback.version());
 
         // Notify the subscribers: these values can be equal in another run, and still mean something else.
-        self.moment.update(|_| ());
+        self.notify_moment();
         self.scrub_bar.update(|_| ());
 
         let scenario = playback.scenario();

@@ -19,6 +19,7 @@ use super::membership;
 use super::open_run::Role;
 use crate::signal::*;
 use crate::state::keymap::Command;
+use crate::state::learning::progress::Tried;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::{Edit, Playback};
@@ -96,11 +97,16 @@ impl Page {
         }
     }
 
+    /// Notes something that the user has tried, for the tour of the home page.
+    pub fn note_tried(&self, note: impl FnOnce(&mut Tried)) {
+        self.tried.update(note);
+    }
+
     /// Crashes the leader.
     pub fn crash_leader(&self) {
         if self.act(Action::Crash(Who::Leader)) {
             // An open menu has the actions of a running server.
-            self.is_menu_open.set(false);
+            self.hide_menu();
             self.tried.update(|tried| tried.crash = true);
         }
     }

@@ -21,9 +21,19 @@ impl Page {
             return;
         }
 
-        self.poster.set(false);
-        self.is_menu_open.set(false);
+        self.hide_poster();
+        self.hide_menu();
         self.adjust(Playback::play);
+    }
+
+    /// Removes the poster of an embed, because its run is about to move.
+    pub fn hide_poster(&self) {
+        self.poster.set_if_new(false);
+    }
+
+    /// Lets an embed that has a poster wait behind it again.
+    pub fn restore_poster(&self) {
+        self.poster.set_if_new(self.embed_options.poster);
     }
 
     /// Pauses.
@@ -63,7 +73,7 @@ impl Page {
     pub fn step(&self, events: i64) -> u64 {
         self.unfold_story();
         self.leave_stage();
-        self.poster.set(false);
+        self.hide_poster();
         if events < 0 {
             self.tried.update(|tried| tried.back = true);
         }

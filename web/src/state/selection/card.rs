@@ -103,12 +103,12 @@ impl Page {
     /// Opens the card of the selection.
     pub fn open_card(&self) {
         let Some(selection) = self.selection.get_untracked() else { return };
-        self.is_menu_open.set_if_new(false);
+        self.hide_menu();
         self.arrange(|workspace| workspace.card = Some(Card::Selection));
 
         match selection {
             Selection::Message(id) if self.read(Playback::can_follow) => {
-                self.poster.set(false);
+                self.hide_poster();
                 self.change(|playback| playback.open_card(id));
             }
             // A pause would skip to the chapter's next stop.

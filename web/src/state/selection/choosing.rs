@@ -19,6 +19,7 @@ use crate::signal::*;
 use crate::state::learning::quiz::Halt;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
+use crate::state::workspace::Fold;
 
 /// The selected object.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -276,10 +277,15 @@ impl Page {
         })
     }
 
+    /// Closes the menu, and leaves the focus alone.
+    pub fn hide_menu(&self) {
+        self.is_menu_open.set_if_new(false);
+    }
+
     /// Closes the menu and returns the focus to its server or message.
     pub fn close_menu(&self) {
         if self.is_menu_open.get_untracked() {
-            self.is_menu_open.set(false);
+            self.hide_menu();
             if let Some(selection) = self.selection.get_untracked() {
                 selection.focus();
             }
@@ -290,7 +296,7 @@ impl Page {
     pub fn clear_selection(&self) {
         self.set_selection(None);
         self.forget_card();
-        self.is_menu_open.set(false);
+        self.hide_menu();
         self.refresh();
     }
 
@@ -298,7 +304,7 @@ impl Page {
     pub(crate) fn reset_selections(&self) {
         self.forget_card();
         self.selection.set(None);
-        self.is_menu_open.set(false);
+        self.hide_menu();
         self.focus.set(Focus::default());
         self.logs_from.set(None);
         self.highlight.set(None);
@@ -316,6 +322,19 @@ impl Page {
     /// Keeps a fact emphasized. The same fact again ends the emphasis.
     pub fn pin(&self, fact: Option<Fact>) {
         self.focus.update(|focus| focus.pinned = if focus.pinned == fact { None } else { fact });
+        self.refresh();
+    }
+
+    /// Opens a highlight beside the picture, or closes it for `None`.
+    pub fn set_highlight(&self, highlight: Option<Highlight>) {
+        self.hide_menu();
+        if highlight.is_some() {
+            self.show_tools();
+            self.arrange(|workspace| workspace.fold = Fold::Open);
+        }
+
+        self.highlight.set(highlight);
+        self.dispatch(Task::AnnounceHighlight);
         self.refresh();
     }
 

@@ -24,6 +24,6 @@ impl Page {
     /// Opens the share dialog at a form.
     pub fn share_as(&self, form: Form) {
         self.state::<ChosenForm>().0.set(Some(form));
-        self.dialog.set(Some(Dialog::Share));
+        self.open_dialog(Dialog::Share);
     }
 }

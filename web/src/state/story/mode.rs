@@ -103,7 +103,7 @@ impl Page {
 
         let was_playing = self.playing.get_untracked();
         let sandbox = self.activity.with_untracked(Activity::to_sandbox);
-        self.poster.set(false);
+        self.hide_poster();
         self.enter(sandbox.on_whiteboard().into());
 
         let suspended = SuspendedAuto { scenario: self.scenario(), was_playing, visit: self.visit.get_untracked() };

@@ -35,7 +35,7 @@ impl Page {
     /// Shows the present run in the viewer, at a position.
     pub fn open_in_viewer(&self, position: usize) {
         self.enter(self.sandbox_or_default().in_viewer().into());
-        self.poster.set(false);
+        self.hide_poster();
         self.reset_selections();
         self.begin_reading(position);
     }
@@ -68,8 +68,8 @@ impl Page {
 
     /// Moves in the story. Returns false if it has nothing in this direction.
     pub fn turn(&self, command: StoryCommand) -> bool {
-        self.poster.set(false);
-        self.is_menu_open.set(false);
+        self.hide_poster();
+        self.hide_menu();
         self.set_selection(None);
         self.change(|playback| {
             playback.set_animates(!host::reduced_motion());
@@ -133,7 +133,7 @@ impl Page {
     }
 
     fn enter_from_viewer(&self, activity: Activity, open_step: OpenStep) {
-        self.poster.set(false);
+        self.hide_poster();
         self.enter_with(activity, &|playback| playback.leave_viewer(open_step));
         self.refresh();
     }

@@ -41,6 +41,18 @@ impl Popover {
     }
 }
 
+impl Page {
+    /// Opens a card of the control bar in place of any other.
+    pub fn open_popover(&self, popover: Popover) {
+        self.popover.set(Some(popover));
+    }
+
+    /// Closes the open card, and leaves the focus alone.
+    pub fn hide_popover(&self) {
+        self.popover.set_if_new(None);
+    }
+}
+
 /// Closes a card, and returns the focus to its button.
 pub fn close(page: Page, popover: Popover) {
     page.popover.set(None);

@@ -53,7 +53,7 @@ impl Page {
 
         self.forget_card();
         if !self.workspace.get_untracked().is_panel_open() {
-            self.is_menu_open.set(false);
+            self.hide_menu();
         }
         self.arrange(|workspace| workspace.open_tab(id));
     }
