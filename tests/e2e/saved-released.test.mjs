@@ -7,9 +7,9 @@ import { fileURLToPath } from "node:url";
 
 import { pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, openLink, scenario, state, until } from "./lib/play.mjs";
+import { button, openLink, openTab, scenario, state, until } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
-import { write } from "./lib/program.mjs";
+import { expectEntries, write } from "./lib/program.mjs";
 import { dialog, names, openSaved } from "./lib/saved.mjs";
 import { chooseForm } from "./lib/share.mjs";
 import { says } from "./lib/viewer.mjs";
@@ -20,8 +20,9 @@ const openPage = pages({ before, after });
 /** @param {string} name a file beside this one */
 const sample = (name) => JSON.parse(readFileSync(new URL(name, import.meta.url), "utf8"));
 
-function openWithStorageOf(t, release, hash = "") {
-  const stored = sample(`storage-${release}.json`);
+const openWithStorageOf = (t, release, hash = "") => openWithStorage(t, sample(`storage-${release}.json`), hash);
+
+function openWithStorage(t, stored, hash = "") {
   const prepare = (page) => page.addInitScript((all) => void Object.assign(localStorage, all), stored);
   return openPage(t, { reducedMotion: "reduce", prepare, hash });
 }
@@ -131,20 +132,25 @@ test("work that 0.1.12 has exported is imported with its unread run", async (t) 
 });
 
 /**
- * Opens a page whose storage has the work of 0.2.0, from that version's storage or from its backup.
- * @type {Record<string, (t: import("node:test").TestContext) => Promise<import("playwright-core").Page>>}
+ * Returns the ways to open a page whose storage has the work of a release: from its storage, and from its backup.
+ * @param {string} release
+ * @param {number} runs the number of saved runs in that work
+ * @returns {Record<string, (t: import("node:test").TestContext) => Promise<import("playwright-core").Page>>}
  */
-const WORK_OF_020 = {
-  storage: (t) => openWithStorageOf(t, "0.2.0", "#tools"),
+const workOf = (release, runs) => ({
+  storage: (t) => openWithStorageOf(t, release, "#tools"),
   async backup(t) {
     const page = await openPage(t, { hash: "#tools", reducedMotion: "reduce" });
     await openSaved(page);
-    await page.getByLabel("Import a file").setInputFiles(fileURLToPath(new URL("export-0.2.0.json", import.meta.url)));
-    await page.getByText(/^New runs: 2\..*was added to yours\.$/).waitFor();
+    const file = fileURLToPath(new URL(`export-${release}.json`, import.meta.url));
+    await page.getByLabel("Import a file").setInputFiles(file);
+    await page.getByText(new RegExp(`^New runs: ${runs}\\..*was added to yours\\.$`)).waitFor();
     await page.keyboard.press("Escape");
     return page;
   },
-};
+});
+
+const WORK_OF_020 = workOf("0.2.0", 2);
 
 for (const [source, openWork] of Object.entries(WORK_OF_020)) {
   test(`the ${source} of 0.2.0 has a program's run with its branch, and the program`, async (t) => {
@@ -201,4 +207,90 @@ test("a history entry of 0.2.0 has its named branches after a reload", async (t)
   await button(page, "1 other branch").click();
   const fields = page.getByRole("textbox", { name: /^Name of (this|the) branch/ });
   assert.deepEqual([await fields.first().inputValue(), await fields.last().inputValue()], ["crash", "calm"]);
+});
+
+/** The check of each run of 0.3.0 whose link lacks its servers or its role, by the run's name. */
+const RUNS_OF_030 = {
+  // The built-in Raft stands in while a rule is off. Unlike the program, it adds an empty entry.
+  async "My Raft"(page) {
+    await expectEntries(page, 2, "the built-in Raft");
+    await openTab(page, "Rules");
+    await page.getByRole("switch", { name: "One vote per term" }).click();
+    await expectEntries(page, 1, "the program");
+  },
+
+  // The exercise allows no requests, except to its author.
+  async "My exercise"(page) {
+    await page.locator(".goal").waitFor();
+    await button(page, /^Write x/).waitFor();
+  },
+
+  // The student has replaced the teacher's rule, which only the stored exercise has.
+  async "My attempt"(page) {
+    assert.match(await scenario(page), /^rule majority = 1$/m);
+    assert.equal(await button(page, /^Write x/).count(), 0);
+    await button(page, "Start over").click();
+    await button(page, /^Share$/).click();
+    assert.match(await page.locator("#share-text").inputValue(), /^rule majority = voters \/ 2$/m);
+    await page.keyboard.press("Escape");
+  },
+};
+
+async function openSavedRun(page, name) {
+  // The keys of the page do not work in a field.
+  await button(page, /^Share$/).focus();
+  await openSaved(page);
+  await button(page, new RegExp(`^${name}`)).click();
+  await dialog(page).waitFor({ state: "detached" });
+  await settled(page);
+}
+
+for (const [source, openWork] of Object.entries(workOf("0.3.0", 5))) {
+  test(`the ${source} of 0.3.0 has the servers and the role of each run, and a half-typed note`, async (t) => {
+    const page = await openWork(t);
+
+    // The stored program must not take the place of a recording's servers.
+    await openSavedRun(page, "A recording");
+    await write(page);
+    await button(page, "Run on the servers").waitFor();
+    assert.equal(await page.getByText("The servers run your program.").count(), 0);
+
+    for (const [name, check] of Object.entries(RUNS_OF_030)) {
+      await openSavedRun(page, name);
+      await check(page);
+    }
+
+    await openSavedRun(page, "A story");
+    assert.equal(await captionField(page).inputValue(), "Half a ");
+  });
+}
+
+for (const [name, autosave] of [
+  ["My attempt", {}],
+  ["My Raft", sample("autosave-0.3.0.json")],
+]) {
+  test(`the autosave of 0.3.0 continues with its servers and its role: ${name}`, async (t) => {
+    const page = await openWithStorage(t, { ...sample("storage-0.3.0.json"), ...autosave });
+    await page.locator(".resume").click();
+    await settled(page);
+    await RUNS_OF_030[name](page);
+  });
+}
+
+test("a history entry of 0.3.0 has its servers and its role after a reload", async (t) => {
+  const page = await openWithStorageOf(t, "0.3.0", "#tools");
+  for (const [name, entry] of Object.entries(sample("history-0.3.0.json"))) {
+    await settled(page);
+    await page.evaluate(({ state, url }) => history.pushState(state, "", url), entry);
+    await page.reload();
+    await settled(page);
+    await RUNS_OF_030[name](page);
+  }
+});
+
+test("an inline embed of 0.3.0 keeps its picture", async (t) => {
+  const link = readFileSync(new URL("../../core/cli/tests/stored/files/story-with-parts.txt", import.meta.url), "utf8");
+  const page = await openWithStorageOf(t, "0.3.0", link.trim());
+  await chooseForm(page, "Component");
+  await page.getByRole("checkbox", { name: "With a picture while it loads", checked: true }).waitFor();
 });

@@ -78,3 +78,44 @@ test("the released snippets of a sandbox open at their moment, with the action b
   const { t: time, digest } = await page.locator("raft-playground").evaluate((embed) => embed.state());
   assert.deepEqual([time, digest], [1_000_000, "d66656158e924f3f"]);
 });
+
+test("the released snippets of charts, a story with a picture, and code blocks show their runs", async (t) => {
+  const text = readFileSync(new URL("../embeds/v1/figures.html", import.meta.url), "utf8");
+  const site = await serveSite({
+    "/": text.replaceAll("{PLAYGROUND}", openPage.server.url()),
+    "/a-power-cut-1.svg": '<svg xmlns="http://www.w3.org/2000/svg"/>',
+  });
+  t.after(site.close);
+  const page = await openPage(t, { url: site.url(), wait: null, reducedMotion: "reduce" });
+
+  const components = page.locator("raft-playground");
+  const opened = async (index) => {
+    await components.nth(index).scrollIntoViewIfNeeded();
+    const { t: time, digest } = await components.nth(index).evaluate((embed) => embed.state());
+    return { frame: components.nth(index).frameLocator("iframe"), moment: [time, digest] };
+  };
+  await page.locator("raft-playground:defined").nth(4).waitFor();
+
+  const chart = await opened(0);
+  assert.deepEqual(chart.moment, [2_000_000, "e127a2f624530b3d"]);
+  for (const frame of [chart.frame, page.frameLocator("body > iframe")]) {
+    await button(frame.locator(".load-marks"), "the power fails").waitFor();
+    assert.equal(await frame.locator(".server:visible").count(), 0);
+  }
+
+  const story = await opened(1);
+  assert.equal(story.moment[0], 200_000);
+  await page.getByRole("img", { name: "Three servers have x=1." }).waitFor({ state: "hidden" });
+
+  for (const [index, layout, moment] of [
+    [2, "board", [0, "38d3e591648c16b1"]],
+    [3, "tools", [100_000, "0640f8dd5b13dbc7"]],
+  ]) {
+    const block = await opened(index);
+    await block.frame.locator(`.app[data-layout=${layout}]`).waitFor();
+    assert.deepEqual(block.moment, moment);
+  }
+
+  const { frame } = await opened(4);
+  await frame.getByText("The program is missing.").first().waitFor();
+});

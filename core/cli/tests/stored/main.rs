@@ -14,9 +14,11 @@ use std::process::Command;
 use raft_sim::possible_logs::exam::{AnswerField, Exam, Question, Sheet, letter};
 use raft_sim::possible_logs::{LogTable, Logs};
 use raft_sim::programs::{What, recording};
+use raft_sim::scenario::document::{Document, DocumentKind};
 use raft_sim::scenario::{Action, parse};
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_explain::storyboard::stops_in;
+use raft_sim_scenario::programs::extra_check::ExtraCheck;
 use serde_json::{Value, json};
 
 /// An exam is a line with its link, the link of a student and the points. A line for each question follows.
@@ -140,6 +142,9 @@ fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
         "story-followed",
         "story-new-stop",
         "story-hidden",
+        "story-with-parts",
+        "watched-test",
+        "lesson-with-lone-only",
         "lesson-with-price",
         "lesson-with-control",
         "own-level",
@@ -190,6 +195,25 @@ fn an_attempt_fits_its_given_line_and_keeps_its_verdict() {
 
     let verdict = raftlab(["grade", "#demo=observed-crash", link]);
     assert!(verdict.starts_with("solved ") && verdict.contains("at 1945.017ms"), "{verdict}");
+}
+
+/// The page of 0.3.0 wrote both texts. Up to 0.2.0, `show` made a text a lesson.
+#[test]
+fn a_text_with_show_is_a_story_unless_it_has_an_only() {
+    for (text, kind, parts) in [
+        (include_str!("files/story-with-parts.raft"), DocumentKind::Scenario, vec!["roles", "logs", "durability"]),
+        (include_str!("files/lesson-with-lone-only.raft"), DocumentKind::Lesson, vec!["roles"]),
+    ] {
+        let document = Document::parse(text).expect(text);
+        assert_eq!((document.kind(), &document.first_run().scenario.labels.show), (kind, &Some(parts)));
+    }
+}
+
+/// The page of 0.3.0 wrote this scenario, whose title is not that of a test.
+#[test]
+fn a_renamed_test_keeps_its_extra_check() {
+    let test = parse(include_str!("files/watched-test.raft")).expect("a scenario").scenario;
+    assert_eq!(test.watch, Some(ExtraCheck::IdleTerm));
 }
 
 #[test]

@@ -49,6 +49,7 @@ fn each_comparison_keeps_its_url() {
         ("compare-settings", Overlay::CompareSettings),
         ("compare-branch", Overlay::CompareBranch),
         ("compare-program", Overlay::CompareProgram),
+        ("compare-rules", Overlay::CompareRules),
         ("modes", Overlay::CompareModes(Workload::SingleWrites)),
         ("modes-batches", Overlay::CompareModes(Workload::Batches)),
         ("modes-large-entries", Overlay::CompareModes(Workload::LargeEntries)),
