@@ -1,12 +1,13 @@
 //! Starts the page's logic. `shell.rs` adds the views, and the tests run it without them.
 
 use super::chunks::{TOOLS, WHITEBOARD};
-use super::{history, keys, render, tasks, url};
+use super::{keys, render, tasks, title, url};
 use crate::host::{self, Event, scheduler};
 use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::page::tasks::{Hooks, Views};
 use crate::state::place::activity::Layout;
+use crate::state::place::history;
 use crate::state::playback::{Edit, Playback};
 use crate::{course, exercise, saved, whiteboard};
 
@@ -27,7 +28,7 @@ pub fn start(page: Page) {
     });
 
     if !page.is_embed {
-        history::follow(page);
+        history::follow(page, title::title);
         keys::load(page);
         if host::served_key().is_some() {
             TOOLS.with(move |tools| (tools.start_program)(page));

@@ -3,11 +3,11 @@
 use raft_library::stories::OPERATION;
 use raft_sim_engine::share_link::route::Overlay;
 
-use super::screen_route;
 use crate::game::linked_solutions;
 use crate::library::Section;
 use crate::signal::*;
 use crate::state::page::{MissingContent, Page};
+use crate::state::place::screen_route;
 use crate::{compare, exam};
 
 /// Opens the dialog of a route. Returns false if its link has an error. `is_return` is true if this tab has shown it.

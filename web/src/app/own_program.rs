@@ -21,7 +21,6 @@ use raft_sim_scenario::{Scenario, format};
 use raft_sim_suite::recording;
 
 use self::requests::{play, watch_files};
-use super::screen_route::{self, Occasion};
 use super::url;
 use crate::host::{self, scheduler};
 use crate::program::{session as editor, stored, text as texts};
@@ -29,6 +28,7 @@ use crate::rules::text::first_difference;
 use crate::signal::*;
 use crate::state::learning::quiz::Halt;
 use crate::state::page::Page;
+use crate::state::place::screen_route::{self, Occasion};
 use crate::state::playback::{Edit, LOOKAHEAD, Playback, for_program};
 use crate::state::run::comparison::{SideRun, SideRuns};
 use crate::state::run::open_run::{OpenRun, Servers};

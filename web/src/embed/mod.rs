@@ -1,7 +1,7 @@
 //! The page inside another page: its parts, and the messages of the embedding page.
 
 pub(crate) mod requests;
-pub(crate) mod opening;
+pub(crate) mod first_run;
 pub mod commands;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embedded_page;

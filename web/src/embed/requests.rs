@@ -3,7 +3,7 @@
 use raft_sim_engine::share_link::View;
 
 use super::commands::Request;
-use super::opening;
+use super::first_run;
 use super::stops::{self, CurrentStop};
 use crate::host::{self, loading};
 use crate::signal::*;
@@ -85,7 +85,7 @@ fn play(page: Page) {
 /// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.
 fn load(page: Page, task: Task, reply: Reply) {
     page.dismiss_notice();
-    opening::set_unread(page, false);
+    first_run::set_unread(page, false);
     let is_accepted = page.dispatch(task);
 
     // A scenario of the library opens when its file has come. The loader holds later commands back until then.

@@ -16,11 +16,11 @@ use super::refusal::Refusal;
 use super::request::{Download, Kept, Obstacle, Request, require_chunk, require_scenario, require_trial};
 use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
-use crate::app::history::Arrival;
 use crate::library::{Section, left_place};
 use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Layout};
+use crate::state::place::opening::Arrival;
 use crate::{editor, host, saved};
 
 /// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.

@@ -5,7 +5,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};
 
 use super::stop::UnknownStop;
-use crate::embed::opening;
+use crate::embed::first_run;
 use crate::state::page::Page;
 use crate::text::common;
 
@@ -35,7 +35,7 @@ impl Refusal {
         match self {
             Refusal::Link(error) => show_link_error(page, &error),
             // The author of an embed has written a scenario's text, so the error must not speak of a link.
-            Refusal::Mistake { text, mistake } if page.is_embed => opening::show_mistake(page, &text, &mistake),
+            Refusal::Mistake { text, mistake } if page.is_embed => first_run::show_mistake(page, &text, &mistake),
             Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
             Refusal::File { url, reason } => page.show_error("The file could not be opened.", reason, url),
             Refusal::Stop(stop) => page.show_error("This link could not be opened.", stop.advice(), stop.quote()),

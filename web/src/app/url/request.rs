@@ -6,9 +6,9 @@ use raft_sim_engine::share_link::route::Route;
 
 use super::refusal::Refusal;
 use crate::app::chunks::TOOLS;
-use crate::app::history::Arrival;
 use crate::host::loading::{Chunk, Lazy};
 use crate::state::page::Page;
+use crate::state::place::opening::{Arrival, RequestId};
 use crate::state::run::open_run::{Extras, OpenRun};
 use crate::state::scenarios::{self, Shipped};
 
@@ -17,7 +17,7 @@ pub(super) struct Request {
     pub route: Route,
     pub arrival: Arrival,
     /// The number by which a request notices that a later one has replaced it.
-    pub request_id: u32,
+    pub request_id: RequestId,
     /// The text of a file or a paste. Unlike the text in a link, it is repaired if its meaning is clear.
     pub file: Option<String>,
     /// `None` unless the route leads to the user's own run.

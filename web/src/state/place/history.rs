@@ -3,8 +3,7 @@
 //! Going to another screen or dialog adds a history entry, while an action or a pause replaces the current one. An
 //! embed does neither. `Page::visit` tells the two cases apart: it is a counter that grows with each screen that opens.
 //!
-//! A `Route` is a parsed URL fragment. Opening one can take several downloads, so `url.rs` brackets it with
-//! [`begin_opening`] and [`end_opening`], and nothing is written in between.
+//! A `Route` is a parsed URL fragment. Nothing is written while one is being opened: see `opening.rs`.
 
 use std::cell::{Cell, RefCell};
 
@@ -12,6 +11,7 @@ use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::entry_state;
+use super::opening::{self, Arrival};
 use super::screen_route::{self, Occasion, dialog_of};
 use crate::host::{self, WriteMode, scheduler};
 use crate::signal::*;
@@ -28,15 +28,6 @@ const RETRY_MILLIS: u64 = 3_000;
 
 /// The number of runs that stay in memory after the user has left them.
 const MAX_LEFT_RUNS: usize = 32;
-
-/// The way in which the user comes to a route.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Arrival {
-    /// The browser is there already: after a load, Back, Forward or a typed URL.
-    Url,
-    /// By an action on the page, which the URL has to follow.
-    Action,
-}
 
 /// The current entry of the browser's history.
 #[derive(Clone, Default)]
@@ -72,12 +63,8 @@ struct History {
     /// The entry before it, if the current one has only added a dialog to the sandbox.
     behind_dialog: RefCell<Option<Entry>>,
     left_runs: RefCell<Vec<LeftRun>>,
-    /// The number of the latest request to open a route.
-    latest_request: Cell<u32>,
-    /// True until this request is on the screen. The states in between get no entry.
-    is_opening: RwSignal<bool>,
-    /// The value of `Page::visit` at [`suspend_opening`]. The request can resume only while the visit is the same.
-    suspended_at: Cell<Option<u32>>,
+    /// True while the URL lacks a change of the screen.
+    is_behind: Cell<bool>,
     /// The real time in milliseconds before which a change of the run is not written.
     quiet_at: Cell<u64>,
     /// The number of the latest timer. Earlier ones do nothing.
@@ -89,7 +76,7 @@ fn history(page: Page) -> &'static History {
 }
 
 /// Writes the URL and the title after each change of the screen.
-pub fn follow(page: Page) {
+pub fn follow(page: Page, title_of: fn(Page) -> String) {
     // A run that plays has a new moment all the time, and its URL waits for the next action or pause.
     let paused_at = Memo::new(move |_| (!page.playing.get()).then(|| page.moment.get()));
     let position = Memo::new(move |_| page.bookmark.with(|bookmark| bookmark.as_ref().map(|mark| mark.position)));
@@ -100,7 +87,7 @@ pub fn follow(page: Page) {
     });
 
     react(move || {
-        let title = screen_route::title(page);
+        let title = title_of(page);
 
         // Tracking alone would never compute the memo.
         paused_at.get();
@@ -112,7 +99,7 @@ pub fn follow(page: Page) {
         page.contrast.track();
         page.language.track();
 
-        if !history(page).is_opening.get() {
+        if !opening::is_underway(page) {
             untrack(|| update(page));
             // After the new entry, so that the last one keeps its title.
             host::set_title(&title);
@@ -120,48 +107,16 @@ pub fn follow(page: Page) {
     });
 }
 
-/// Stops writing until [`end_opening`]. Returns the number of the request.
-pub fn begin_opening(page: Page, arrival: Arrival) -> u32 {
-    let history = history(page);
-    match arrival {
-        Arrival::Action => leave(page),
-        // The browser has left the entry, so it is too late to write it. Its run is kept if it matches the entry's URL.
-        Arrival::Url if history.latest_request.get() > 0 && !is_url_outdated() => keep_run(page),
-        Arrival::Url => {}
+/// Remembers the run of the entry that the browser has just left. It is too late to write that entry, so the run must
+/// match its URL.
+pub(super) fn keep_left_run(page: Page) {
+    if !history(page).is_behind.get() {
+        keep_run(page);
     }
-
-    set_url_outdated(true);
-    history.is_opening.set(true);
-    history.suspended_at.set(None);
-    history.latest_request.set(history.latest_request.get() + 1);
-    history.latest_request.get()
 }
 
-/// Returns true if this is the latest request, and has not ended.
-pub fn is_opening(page: Page, request: u32) -> bool {
-    history(page).is_opening.get_untracked() && history(page).latest_request.get() == request
-}
-
-/// Lets the URL follow the screen while an action waits for a download.
-pub fn suspend_opening(page: Page) {
-    history(page).suspended_at.set(Some(page.visit.get_untracked()));
-    end_opening(page, Arrival::Action);
-}
-
-/// Continues a request. Returns false if it has ended, or if the user has gone to another place.
-pub fn resume_opening(page: Page, request: u32) -> bool {
-    let history = history(page);
-    let is_latest = history.latest_request.get() == request;
-    if is_latest && history.suspended_at.take() == Some(page.visit.get_untracked()) {
-        leave(page);
-        set_url_outdated(true);
-        history.is_opening.set(true);
-    }
-    is_opening(page, request)
-}
-
-/// Lets the URL follow the screen again.
-pub fn end_opening(page: Page, arrival: Arrival) {
+/// Takes note of the entry at which the browser is after an opening.
+pub(super) fn arrive(page: Page, arrival: Arrival) {
     let mut entry = history(page).entry.borrow_mut();
 
     // The browser is at a URL that the page did not write. If that URL never opened, it keeps its entry: the default
@@ -176,18 +131,11 @@ pub fn end_opening(page: Page, arrival: Arrival) {
         entry.extras = entry_state::extras_digest(page);
         entry.has_not_opened = false;
     }
-
-    history(page).is_opening.set(false);
 }
 
 /// Lets the current entry keep the URL that did not open, even when the user leaves it. A newer version may open it.
 pub fn keep_refused_url(page: Page) {
     history(page).entry.borrow_mut().has_not_opened = true;
-}
-
-/// Returns true until the page tries to open another route than the one with which it has started.
-pub fn is_first_request(page: Page) -> bool {
-    history(page).latest_request.get() == 1
 }
 
 /// Writes the present moment into the current entry, so that Back returns to it.
@@ -212,7 +160,7 @@ pub fn leave(page: Page) {
 /// instead would replay the run, and lose its Undo and its open panel.
 pub fn return_from_dialog(page: Page) -> bool {
     let Some(behind) = history(page).behind_dialog.take() else { return false };
-    let is_still_there = behind.visit == page.visit.get_untracked() && !history(page).is_opening.get_untracked();
+    let is_still_there = behind.visit == page.visit.get_untracked() && !untrack(|| opening::is_underway(page));
     if !is_still_there || behind.fragment != host::fragment() {
         return false;
     }
@@ -242,7 +190,7 @@ pub fn is_at_other_extras(page: Page) -> bool {
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
 fn writable_entry(page: Page) -> Option<Entry> {
-    if page.is_embed || history(page).is_opening.get_untracked() || host::has_stopped() {
+    if page.is_embed || untrack(|| opening::is_underway(page)) || host::has_stopped() {
         return None;
     }
     let entry = history(page).entry.borrow().clone();
@@ -265,7 +213,7 @@ fn update(page: Page) {
     }
 
     if entry.is_up_to_date(page, &route) {
-        return set_url_outdated(false);
+        return set_behind(page, false);
     }
     replace_debounced(page, route);
 }
@@ -290,7 +238,7 @@ fn update_later(page: Page, milliseconds: u64) {
     let History { latest_timer, quiet_at, .. } = history(page);
     let timer = latest_timer.get() + 1;
     latest_timer.set(timer);
-    set_url_outdated(true);
+    set_behind(page, true);
 
     scheduler::later(milliseconds, move || {
         if latest_timer.get() == timer {
@@ -319,7 +267,7 @@ fn write(page: Page, route: Route, mode: WriteMode) {
 
     let visit = page.visit.get_untracked();
     history(page).entry.replace(Entry { fragment: host::fragment(), route, visit, extras, has_not_opened: false });
-    set_url_outdated(false);
+    set_behind(page, false);
 }
 
 /// Returns a fragment of at most this many bytes, and the text that it leaves out.
@@ -360,14 +308,8 @@ fn keep_run(page: Page) {
     }
 }
 
-/// The attribute of the element `html` while the URL and the screen differ. [`begin_opening`] reads it, and browser
-/// tests wait until it is removed.
-const URL_OUTDATED: &str = "data-url-behind";
-
-fn set_url_outdated(is_outdated: bool) {
-    host::mark(URL_OUTDATED, is_outdated.then_some(""));
-}
-
-fn is_url_outdated() -> bool {
-    host::marked(URL_OUTDATED).is_some()
+/// Notes whether the URL and the screen differ. Browser tests wait until the attribute is removed.
+pub(super) fn set_behind(page: Page, is_behind: bool) {
+    history(page).is_behind.set(is_behind);
+    host::mark("data-url-behind", is_behind.then_some(""));
 }

@@ -1,4 +1,4 @@
-//! Computes the URL and the tab's title from what is on the screen. `url.rs` does the reverse.
+//! Computes the URL from what is on the screen. `app/url.rs` does the reverse.
 //!
 //! A `Route` is a parsed URL fragment. Its `Place` names the content, its `Frame` the layout, its `View` the moment and
 //! other options, and its `Overlay` the open dialog.
@@ -9,21 +9,15 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, Speed, format};
 
-use super::missing;
-use crate::library::{self, Section};
 use crate::signal::*;
 use crate::state::page::{Dialog, Model, Page};
-use crate::state::place::activity::{Activity, Layout, asks_for_story, stop_name};
+use crate::state::place::activity::{Layout, asks_for_story, stop_name};
 use crate::state::place::navigation::Origin;
 use crate::state::playback::{Pace, Playback, Reader, is_story};
 use crate::state::run::first_run;
 use crate::state::run::open_run::Servers;
-use crate::text::common;
-use crate::text::language::t;
-use crate::{compare, exam, game, grade, trace, whiteboard};
 
 /// The occasion for which a route is computed. It matters for an unchanged run that is playing.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -166,46 +160,4 @@ fn chosen_speed(playback: &Playback, scenario: &Scenario) -> Option<Speed> {
 /// Returns a name for a text that stays out of the URL. The browser reports Back only between different URLs.
 pub fn id_of(text: &str) -> String {
     format!("{:08x}", Digest::of(&text) as u32)
-}
-
-/// Returns the title of the tab, and subscribes to it.
-pub fn title(page: Page) -> String {
-    let subject: Text = match (overlay(page), page.activity()) {
-        (Some(overlay), _) => title_of_overlay(&overlay).into(),
-        (None, Activity::Home) => return t(common::NAME),
-        (None, Activity::Library(library)) => match Section::named(library.section) {
-            Some(Section::Start) | None => library::text::TITLE.into(),
-            Some(section) => section.words().0.into(),
-        },
-        (None, Activity::Lesson(lesson)) => lesson.title,
-        (None, Activity::Level(game)) => game.title.clone(),
-        (None, Activity::Missing(route)) => missing::explain(&route).heading,
-        (None, Activity::Sandbox(sandbox)) if sandbox.is_on_whiteboard() => {
-            page.title_or(whiteboard::text::NAME).into()
-        }
-        (None, Activity::Sandbox(sandbox)) if sandbox.is_in_viewer() => page.title_or(common::UNTITLED_STORY).into(),
-        (None, Activity::Sandbox(sandbox)) => {
-            sandbox.answer.map_or_else(|| page.title_or(common::UNTITLED).into(), |answer| answer.question.into())
-        }
-    };
-    [t(subject), t(common::NAME)].join(" – ")
-}
-
-fn title_of_overlay(overlay: &Overlay) -> &'static str {
-    match overlay {
-        Overlay::Library | Overlay::Problems => library::text::TITLE,
-        Overlay::Map | Overlay::Solved(_) => game::text::NAME,
-        Overlay::Teach => super::teach_text::TITLE,
-        Overlay::ServerLogs => trace::text::TITLE,
-        Overlay::Grade | Overlay::GradeExam => grade::text::TITLE,
-        Overlay::CompareSettings
-        | Overlay::CompareBranch
-        | Overlay::CompareProgram
-        | Overlay::CompareRules
-        | Overlay::CompareModes(_) => compare::text::TITLE,
-        Overlay::MakeExam | Overlay::Exam(_) => exam::text::TITLE,
-        Overlay::Sheet(_) => exam::text::SHEET,
-        Overlay::Practice => common::TEST_YOURSELF,
-        Overlay::PossibleLogs(_) => common::POSSIBLE_LOGS,
-    }
 }
