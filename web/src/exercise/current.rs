@@ -31,7 +31,7 @@ pub fn shared(page: Page) -> Option<Shared> {
     (COURSE.get()?.shared)(page)
 }
 
-pub(super) fn judge_link(page: Page) -> Option<Shared> {
+pub fn judge_link(page: Page) -> Option<Shared> {
     with_attempt(page, |attempt| attempt.shared(built_in(page).as_ref()))
 }
 

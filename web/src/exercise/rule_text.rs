@@ -45,3 +45,7 @@ pub fn step(step: usize, of: usize) -> Text {
 pub fn hint(hint: usize, of: usize) -> Text {
     text!("Hint {n} of {all}", n = hint, all = of)
 }
+
+/// The answer to a check in a counterexample whose link has no exercise.
+pub const LACKS_EXERCISE: &str =
+    "This link lacks the exercise. Open the link of the exercise, and check your rule there.";

@@ -50,7 +50,7 @@ pub(super) struct Task {
 
 /// The verdict on the rules in the fields.
 #[derive(Clone, PartialEq, Default)]
-pub(super) struct Verdict {
+pub struct Verdict {
     pub says: Text,
     pub is_right: bool,
 }
@@ -136,7 +136,7 @@ fn resume(page: Page, exercise: u32) {
 }
 
 /// Puts a draft into the fields and into the URL. Without one, the fields have the rules of the run.
-pub(super) fn type_rules(page: Page, draft: Option<String>) {
+pub fn type_rules(page: Page, draft: Option<String>) {
     if untrack(|| page.activity()).sandbox().is_some_and(|sandbox| sandbox.typed_rule != draft) {
         page.change_sandbox(|sandbox| sandbox.typed_rule.clone_from(&draft));
     }
@@ -155,7 +155,7 @@ fn forget_check(page: Page) {
 }
 
 /// Returns the draft in the fields, and subscribes to it.
-pub(super) fn watch_draft(page: Page) -> String {
+pub fn watch_draft(page: Page) -> String {
     page.version.track();
     work(page).with(|work| work.draft.clone()).unwrap_or_else(|| draft_of(&page.scenario()))
 }
@@ -187,7 +187,7 @@ fn follow_run(page: Page) {
 }
 
 /// Returns the verdict, and subscribes to it.
-pub(super) fn watch_verdict(page: Page) -> Verdict {
+pub fn watch_verdict(page: Page) -> Verdict {
     page.version.track();
     let Work { draft, says, shows_other, .. } = work(page).get();
     let run = page.scenario();
@@ -225,7 +225,7 @@ fn verdict_of(attempt: &Attempt, run: &Scenario) -> Verdict {
 }
 
 /// Checks the draft once the search has been downloaded, unless it has a mistake.
-pub(super) fn check_draft(page: Page) {
+pub fn check_draft(page: Page) {
     let draft = untrack(|| watch_draft(page));
     type_rules(page, Some(draft.clone()));
     let Ok(written) = read_draft(&page.scenario().rules_to_write, &draft) else { return };

@@ -8,7 +8,7 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::next_story::{LastSection, next_story};
+use super::next_story;
 use super::{Section, text as texts};
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
@@ -51,7 +51,7 @@ pub fn RelatedCards() -> impl IntoView {
 /// Returns the story after the open one, which can also have come by its share link.
 fn next(page: Page) -> Option<Card> {
     page.version.track();
-    let (name, section) = next_story(Story::told_by(&page.scenario())?, page.state::<LastSection>().0.get())?;
+    let (name, section) = next_story::of_open_story(page)?;
     let (list, _) = section.words();
     Some(Card { title: texts::NEXT_STORY, about: text!("In “{list}”", list), place: Place::Demo(name.into()) })
 }

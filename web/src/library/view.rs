@@ -55,7 +55,6 @@ pub fn LibraryPage(
 
     let content = move || {
         let section = open_section.get();
-        page.state::<LastSection>().0.set(Some(section));
 
         let (title, about) = section.words();
         let action = match section {

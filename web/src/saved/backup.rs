@@ -25,11 +25,11 @@ const MAX_COPIES: usize = 5_000;
 
 /// The copies of each value, by its name.
 #[derive(Clone, PartialEq, Default)]
-pub(super) struct Values(BTreeMap<String, Vec<String>>);
+pub struct Values(BTreeMap<String, Vec<String>>);
 
 /// The result of an import.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Imported {
+pub struct Imported {
     /// True if any value has changed.
     pub has_news: bool,
     /// True if the file has a value that this version does not know, or cannot read.

@@ -1,6 +1,7 @@
 //! The saved runs as plain data. `json` has the text form of a [`SavedRunList`], and `store` keeps it in the browser.
 //! `backup` adds all other work to the exported file.
 
+pub(crate) mod shelf;
 pub(crate) mod last_run;
 mod json;
 mod checked_runs;

@@ -1,7 +1,5 @@
 //! The dialog with the saved runs. If the browser refuses to store data, saved runs last as long as the page, and the
 //! page says so.
-//!
-//! Other tabs share the storage, so each action changes the list that is stored at that moment, not the one on screen.
 
 use std::cell::{Cell, RefCell};
 
@@ -13,6 +11,7 @@ use raft_sim_scenario::text::Text;
 
 use super::autosave::fragment;
 use super::backup::Values;
+use super::shelf::{Shelf, Status, storage_warning};
 use super::store::{self, change_list, load_list, recover};
 use super::stories_view::time_of;
 use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, clean, text as texts};
@@ -30,19 +29,11 @@ use crate::state::place::activity::Layout;
 use crate::text::common;
 use crate::text::language::t;
 
-/// The number of runs that are checked at once. A short list thus appears together with its dialog.
-const SHORT_LIST: usize = 8;
-
-/// Returns the reason why saved runs last only as long as the page.
-fn storage_warning() -> Option<&'static str> {
-    store::refusal().map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
-}
-
 /// The way of a dropped backup to the list that imports it.
 #[derive(Default)]
 struct Dropped {
     /// The list that was shown last, in the dialog or in the library.
-    list: Cell<Option<DialogState>>,
+    list: Cell<Option<Shelf>>,
     /// The backup that waits for the dialog.
     file: RefCell<Option<File>>,
 }
@@ -60,218 +51,25 @@ pub async fn is_backup(file: &File) -> bool {
 pub fn open_backup(page: Page, file: File) {
     let dropped = page.state::<Dropped>();
     if let Some(list) = dropped.list.get().filter(|list| !list.status.is_disposed()) {
-        return list.import(file);
+        return import(list, file);
     }
     dropped.file.replace(Some(file));
     page.open_dialog(Dialog::SavedWork);
 }
 
-/// The message below the form of the dialog.
-#[derive(Clone, Default)]
-struct Status {
-    text: Text,
-    /// The run that was just deleted, with its index.
-    undo: Option<(usize, SavedRun)>,
-}
-
-impl Status {
-    fn of(text: impl Into<Text>) -> Status {
-        Status { text: text.into(), undo: None }
-    }
-}
-
-#[derive(Clone, Copy)]
-struct DialogState {
-    page: Page,
-    list: RwSignal<SavedRunList>,
-    /// False until `list` has the stored runs.
-    is_loaded: RwSignal<bool>,
-    /// The number of runs that [`DialogState::after_check`] has yet to check.
-    unchecked: RwSignal<usize>,
-    /// The completed scenarios, which the exported file contains.
-    done: RwSignal<Done>,
-    /// All other work, which it contains too.
-    values: RwSignal<Values>,
-    status: RwSignal<Status>,
-    /// The index of the run whose name is being changed.
-    renaming: RwSignal<Option<usize>>,
-}
-
-impl DialogState {
-    /// Checks the links of runs without blocking the page, and then calls a function, even if the dialog is closed.
-    fn after_check(self, runs: Vec<String>, then: Box<dyn FnOnce()>) {
-        if runs.len() <= SHORT_LIST {
-            return then();
-        }
-        self.check_later(runs, then);
+/// Imports a file into a list.
+fn import(state: Shelf, file: File) {
+    if file.size() > MAX_FILE_BYTES as f64 {
+        return state.show_error(texts::refused(ReadError::TooLarge.text()));
     }
 
-    fn check_later(self, mut runs: Vec<String>, then: Box<dyn FnOnce()>) {
-        self.unchecked.try_set(runs.len());
-        if runs.is_empty() {
-            return then();
-        }
-
-        scheduler::later(0, move || {
-            let mut has_time = scheduler::time(scheduler::AWAITED_SLICE_MICROS);
-            while has_time()
-                && let Some(run) = runs.pop()
-            {
-                _ = self.page.state::<CheckedRuns>().read(&run);
-            }
-            self.check_later(runs, then);
-        });
-    }
-
-    fn show_stored_list(self) {
-        self.list.try_set(load_list(self.page));
-        self.is_loaded.set_if_new(true);
-    }
-
-    /// Changes the runs that are saved at this moment, and shows the result.
-    fn change(self, change: impl Fn(&mut SavedRunList) -> Status + 'static) {
-        // The room of a deleted run is needed for its undo.
-        let has_undo = self.status.try_with_untracked(|status| status.undo.is_some()).unwrap_or_default();
-        if !has_undo {
-            recover(self.page);
-        }
-
-        let Some(mut status) = change_list(self.page, change) else {
-            return self.show_error("The storage of this browser is full.");
+    leptos::task::spawn_local(async move {
+        let text = match text_file::read(&file).await {
+            Ok(text) => text,
+            Err(reason) => return state.show_error(reason),
         };
-        if let Some(why) = storage_warning() {
-            status.text = why.into();
-        }
-
-        // The dialog can be closed while a file is read. Like `try_set`, `set_if_new` ignores a disposed signal.
-        self.renaming.try_set(None);
-        self.status.try_set(status);
-        self.show_stored_list();
-        self.done.set_if_new(progress::done());
-    }
-
-    /// Shows the changes of other tabs.
-    fn reload(self) {
-        self.done.set_if_new(progress::done());
-        self.values.set_if_new(Values::of_browser());
-
-        // A check in progress ends with the list as it is then.
-        if self.unchecked.get_untracked() == 0 {
-            self.after_check(store::unchecked_runs(self.page), Box::new(move || self.follow_other_tabs()));
-        }
-    }
-
-    /// Shows the stored list, unless this would remove the field for a new name.
-    fn follow_other_tabs(self) {
-        let list = load_list(self.page);
-        if self.renaming.try_get_untracked() == Some(None) && self.list.with_untracked(|shown| *shown != list) {
-            self.list.set(list);
-            self.status.update(|status| {
-                let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
-                status.text = Text::sentences([texts::FOLLOWS.into(), deleted.unwrap_or_default()]);
-            });
-        }
-    }
-
-    fn show_error(self, text: impl Into<Text>) {
-        self.status.try_set(Status::of(text));
-    }
-
-    fn save(self, name: &str) {
-        let name = clean(name);
-        let name = if name.is_empty() { common::UNTITLED.to_owned() } else { name };
-        let link = fragment(self.page);
-        if decode(&link).is_err() {
-            return self.show_error(texts::TOO_LONG);
-        }
-
-        let extras = self.page.read(|playback| playback.open_run().extras);
-        let branch_count = extras.branches.len();
-        let run = SavedRun { name, at: host::unix_millis(), ..SavedRun::of(link, extras) };
-        let dropped_branches = branch_count - run.branches.len();
-
-        storage::ask_to_persist();
-        self.change(move |list| match list.save(run.clone()) {
-            Ok(()) => Status::of(texts::saved(dropped_branches)),
-            Err(Full) => Status::of(texts::full()),
-        });
-    }
-
-    fn copy(self, run: &SavedRun) {
-        let mut copy = SavedRun { at: host::unix_millis(), ..run.clone() };
-        copy.rename(&t(texts::copy_of(&run.name)));
-
-        self.change(move |list| match list.add(copy.clone()) {
-            Ok(()) => Status::of(texts::saved(0)),
-            Err(Full) => Status::of(texts::full()),
-        });
-    }
-
-    fn rename(self, run: SavedRun, name: String) {
-        self.change(move |list| {
-            let Some(stored) = list.runs.iter_mut().find(|stored| **stored == run) else {
-                return Status::of(texts::GONE);
-            };
-            if !name.is_empty() {
-                stored.rename(&name);
-            }
-            Status::default()
-        });
-    }
-
-    fn delete(self, run: SavedRun) {
-        self.change(move |list| match list.runs.iter().position(|stored| *stored == run) {
-            Some(index) => Status { text: common::deleted(&run.name), undo: Some((index, list.runs.remove(index))) },
-            None => Status::of(texts::GONE),
-        });
-    }
-
-    fn restore(self, index: usize, run: SavedRun) {
-        self.change(move |list| match list.restore(index, &run) {
-            Ok(()) => Status::default(),
-            Err(Full) => Status::of(texts::full()),
-        });
-    }
-
-    fn import(self, file: File) {
-        if file.size() > MAX_FILE_BYTES as f64 {
-            return self.show_error(texts::refused(ReadError::TooLarge.text()));
-        }
-
-        leptos::task::spawn_local(async move {
-            let text = match text_file::read(&file).await {
-                Ok(text) => text,
-                Err(reason) => return self.show_error(reason),
-            };
-            let runs = [self.page.state::<CheckedRuns>().missing_in(&text), store::unchecked_runs(self.page)].concat();
-            self.after_check(runs, Box::new(move || self.import_text(&text)));
-        });
-    }
-
-    fn import_text(self, text: &str) {
-        match SavedRunList::read_with(text, self.page.state()).and_then(|list| Ok((list, Values::read(text)?))) {
-            Ok((list, values)) => self.add_work(list, &values),
-            Err(error) => self.show_error(texts::refused(error.text())),
-        }
-    }
-
-    /// Adds the content of a file to the work in this browser.
-    fn add_work(self, mut runs: SavedRunList, values: &Values) {
-        storage::ask_to_persist();
-        let has_new_progress = progress::import(&std::mem::take(&mut runs.done));
-        self.change(move |list| Status::of(texts::merged(list.merge(runs.clone()), has_new_progress)));
-
-        let imported = values.import();
-        let remarks = [
-            (imported.has_news, texts::OTHER_WORK),
-            (imported.has_unknown, texts::UNKNOWN_WORK),
-            (imported.refusal.is_some(), texts::REFUSED_WORK),
-        ];
-        let remarks = remarks.into_iter().filter(|(applies, _)| *applies).map(|(_, remark)| Text::from(remark));
-        self.status
-            .try_update(|status| status.text = Text::sentences([status.text.clone()].into_iter().chain(remarks)));
-        storage::announce_change();
-    }
+        state.import(text);
+    });
 }
 
 /// The dialog with the saved runs.
@@ -289,25 +87,12 @@ pub fn SavedWorkDialog() -> impl IntoView {
 #[component]
 pub fn SavedWork(can_save: bool) -> impl IntoView {
     let page = use_page();
-    let about_other_lists = recover(page);
-    let first_message = storage_warning().or(about_other_lists).unwrap_or_default();
-    let state = DialogState {
-        page,
-        list: RwSignal::default(),
-        is_loaded: RwSignal::new(false),
-        unchecked: RwSignal::new(0),
-        values: RwSignal::new(Values::of_browser()),
-        done: RwSignal::new(progress::done()),
-        status: RwSignal::new(Status::of(first_message)),
-        renaming: RwSignal::new(None),
-    };
-    state.after_check(store::unchecked_runs(page), Box::new(move || state.show_stored_list()));
-    storage::watch(move || state.reload());
+    let state = Shelf::open(page);
 
     let dropped = page.state::<Dropped>();
     dropped.list.set(Some(state));
     if let Some(file) = dropped.file.take() {
-        state.import(file);
+        import(state, file);
     }
 
     // A story on the whiteboard needs no form. The sandbox keeps it, because its autosave omits the other branches.
@@ -334,7 +119,7 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
 
 /// The form that saves the present run under a name.
 #[component]
-fn SaveRunForm(state: DialogState) -> impl IntoView {
+fn SaveRunForm(state: Shelf) -> impl IntoView {
     let name = RwSignal::new(clean(&untrack(|| state.page.title_or(common::UNTITLED))));
     let save = move || state.save(&name.get_untracked());
 
@@ -360,7 +145,7 @@ fn SaveRunForm(state: DialogState) -> impl IntoView {
 
 /// The message about the last action, with the button that restores a deleted run.
 #[component]
-fn SavedWorkStatus(state: DialogState) -> impl IntoView {
+fn SavedWorkStatus(state: Shelf) -> impl IntoView {
     let undo = move || {
         let (index, run) = state.status.with(|status| status.undo.clone())?;
         let restore = move |_| {
@@ -386,7 +171,7 @@ fn SavedWorkStatus(state: DialogState) -> impl IntoView {
 
 /// The list of the saved runs.
 #[component]
-fn SavedRunItems(state: DialogState) -> impl IntoView {
+fn SavedRunItems(state: Shelf) -> impl IntoView {
     let is_checking = move || state.unchecked.get() > 0;
     let items = move || {
         let renaming = state.renaming.get();
@@ -421,12 +206,12 @@ fn SavedRunItems(state: DialogState) -> impl IntoView {
 
 /// A run with the buttons that open, rename, copy and delete it.
 #[component]
-fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoView {
+fn SavedRunItem(state: Shelf, index: usize, run: SavedRun) -> impl IntoView {
     let page = use_page();
 
     let to_open = run.clone();
     let open = move |_| {
-        page.reopen(&to_open.own_link(), to_open.extras());
+        state.open_run(&to_open);
         // The dialog closes even if the link is invalid, because it would hide the error on the page.
         page.leave_dialog(|| ());
     };
@@ -465,7 +250,7 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
 
 /// A run that this version cannot open. It can only be deleted.
 #[component]
-fn UnreadRunItem(state: DialogState, run: SavedRun) -> impl IntoView {
+fn UnreadRunItem(state: Shelf, run: SavedRun) -> impl IntoView {
     view! {
         <li>
             <div class="kept-open">
@@ -479,7 +264,7 @@ fn UnreadRunItem(state: DialogState, run: SavedRun) -> impl IntoView {
 
 /// The button that deletes a run.
 #[component]
-fn DeleteButton(state: DialogState, run: SavedRun) -> impl IntoView {
+fn DeleteButton(state: Shelf, run: SavedRun) -> impl IntoView {
     let name = t(texts::of(texts::DELETE, &run.name));
     let delete = move |_| {
         state.delete(run.clone());
@@ -495,7 +280,7 @@ fn DeleteButton(state: DialogState, run: SavedRun) -> impl IntoView {
 
 /// The field for the new name of a run.
 #[component]
-fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
+fn RenameRunForm(state: Shelf, run: SavedRun) -> impl IntoView {
     let name = RwSignal::new(run.name.clone());
 
     let submit = move || {
@@ -529,7 +314,7 @@ fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
 
 /// The link that exports all work, and the field that imports a file.
 #[component]
-fn SavedRunFiles(state: DialogState) -> impl IntoView {
+fn SavedRunFiles(state: Shelf) -> impl IntoView {
     let has_work = move || {
         state.list.with(|list| !list.runs.is_empty()) || state.values.with(|values| *values != Values::default())
     };
@@ -559,7 +344,7 @@ fn SavedRunFiles(state: DialogState) -> impl IntoView {
                     accept=".json,application/json"
                     class="unseen"
                     id="kept-file"
-                    on:change=on_file(move |file| state.import(file))
+                    on:change=on_file(move |file| import(state, file))
                 />
             </Labelled>
         </div>

@@ -20,7 +20,7 @@ use crate::text::common;
 
 /// A caption that the author can type.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) enum Caption {
+pub enum Caption {
     /// The next new stop.
     New,
     /// The first `stop` of a step, with its text.

@@ -11,8 +11,8 @@ pub(crate) mod session;
 pub(crate) mod sandbox;
 #[cfg(target_arch = "wasm32")]
 mod pointer_view;
-mod caption;
-mod stops;
+pub(crate) mod caption;
+pub(crate) mod stops;
 #[cfg(target_arch = "wasm32")]
 mod caption_view;
 #[cfg(target_arch = "wasm32")]

@@ -225,7 +225,7 @@ pub(super) fn cursor(page: Page) -> Cursor {
 }
 
 /// Returns true if the run belongs to the open session. An effect can still run after the user has gone elsewhere.
-pub(super) fn is_current(page: Page) -> bool {
+pub fn is_current(page: Page) -> bool {
     let is_editable = is_on_whiteboard(page) || untrack(|| sandbox::is_open(page));
     sessions(page).visit.get() == Some(page.visit.get_untracked()) && is_editable
 }

@@ -122,7 +122,7 @@ fn replay_steps(story: &Arc<Scenario>) -> Vec<StepEnd> {
 }
 
 /// Returns the caption of the present moment, and subscribes to it.
-pub(super) fn current(page: Page) -> Caption {
+pub fn current(page: Page) -> Caption {
     let choice = page.state::<Stops>().choice.get();
     let found = page.watch(|playback| match choice {
         Some(choice) if choice.made_at == Position::of(playback) => {

@@ -11,6 +11,7 @@ use crate::host::{Url, WriteMode};
 const HERE: &str = "https://playground.example/raft/";
 
 /// All that a tab keeps when it reloads.
+#[derive(Clone)]
 pub(super) struct Session {
     /// The URL without its fragment, which is the same in all entries.
     url: url::Url,
@@ -21,6 +22,7 @@ pub(super) struct Session {
     pub items: RefCell<BTreeMap<String, String>>,
 }
 
+#[derive(Clone)]
 struct Entry {
     fragment: String,
     state: Option<String>,

@@ -66,6 +66,22 @@ impl Browser {
             documents: RefCell::default(),
         })
     }
+
+    /// Returns a browser with the same stored values and settings, on a fast network.
+    fn copy(&self) -> Rc<Browser> {
+        Rc::new(Browser {
+            items: self.items.clone(),
+            room: self.room.clone(),
+            downloads: Cell::new(Downloads::Arrive),
+            files: self.files.clone(),
+            program: self.program.clone(),
+            size: self.size.clone(),
+            reduced_motion: self.reduced_motion.clone(),
+            clock: self.clock.clone(),
+            draws: self.draws.clone(),
+            documents: RefCell::default(),
+        })
+    }
 }
 
 /// All that a tab forgets when it reloads.

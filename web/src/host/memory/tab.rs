@@ -151,6 +151,19 @@ impl Tab {
         self.document.replace(Document::new(&old.browser, old.session.clone()));
     }
 
+    /// Returns the tab as it would be after a reload, in a copy of its browser. This one goes on as it was.
+    pub fn reloaded_copy(&self) -> Tab {
+        let document = self.document();
+        let (items, tab_items) = (document.browser.items.borrow().clone(), document.session.items.borrow().clone());
+        self.run(|| document.window.fire(Event::Hidden));
+
+        let browser = document.browser.copy();
+        let copy = Document::new(&browser, Rc::new(Session::clone(&document.session)));
+        document.browser.items.replace(items);
+        document.session.items.replace(tab_items);
+        Tab { document: RefCell::new(copy) }
+    }
+
     /// Lets the page know that it is hidden, and then stops it wherever it is.
     fn end_document(&self) {
         let document = self.document();
