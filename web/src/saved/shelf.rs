@@ -135,7 +135,7 @@ impl Shelf {
     }
 
     /// Shows the changes of other tabs.
-    fn reload(self) {
+    pub fn reload(self) {
         self.done.set_if_new(progress::done());
         self.values.set_if_new(Values::of_browser());
 
