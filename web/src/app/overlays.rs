@@ -5,7 +5,6 @@ use raft_sim_engine::share_link::route::Overlay;
 
 use crate::game::linked_solutions;
 use crate::library::Section;
-use crate::signal::*;
 use crate::state::page::{MissingContent, Page};
 use crate::state::place::screen_route;
 use crate::{compare, exam};

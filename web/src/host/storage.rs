@@ -102,7 +102,12 @@ pub fn stored_in_tab(name: &str) -> Option<String> {
 
 /// Notes a value for this tab alone.
 pub fn store_in_tab(name: &str, value: &str) {
-    _ = key_of(name).and_then(|key| items::set(Area::Tab, &key, Some(value)));
+    _ = set_in_tab(name, Some(value));
+}
+
+/// Overwrites a value of this tab, or removes it for `None`.
+pub fn set_in_tab(name: &str, text: Option<&str>) -> Result<(), Refusal> {
+    items::set(Area::Tab, &key_of(name)?, text)
 }
 
 /// Returns a value. Its pending changes are applied to it, and stored if there is room now.

@@ -56,6 +56,7 @@ const VALUES: &[(&str, Kind)] = &[
     ("last.extras", Local),
     ("exam.draft", Local),
     ("exam.open", Local),
+    ("entry.", Local),
     ("public-url", Preference),
     ("theme", Preference),
     ("language", Preference),

@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 
 use super::Section;
-use super::next_story::LastSection;
 use crate::state::page::Page;
 
 /// The way by which the reader has left.
@@ -26,7 +25,7 @@ struct Latest(RefCell<Option<LeftPlace>>);
 
 /// Notes the present place in the section that the library has shown last.
 pub fn remember(page: Page, scroll_top: i32, exit: Exit) {
-    let section = page.state::<LastSection>().0.get();
+    let section = Section::seen_last(page);
     let place = LeftPlace { section, scroll_top, exit };
     page.state::<Latest>().0.replace(Some(place));
 }

@@ -31,6 +31,7 @@ use raft_sim_scenario::text::Text;
 use self::text as texts;
 use crate::state::learning::course::{Chapter, Course};
 use crate::state::learning::lesson_text;
+use crate::state::page::Page;
 use crate::state::place::activity::{COURSE_SECTION, EXERCISES_SECTION};
 
 /// The stories that a newcomer reads first.
@@ -54,6 +55,11 @@ pub enum Section {
 }
 
 impl Section {
+    /// Returns the section that the user has seen last.
+    pub fn seen_last(page: Page) -> Option<Section> {
+        Section::named(&page.last_section()?)
+    }
+
     /// Returns all sections in their order.
     pub fn all() -> impl Iterator<Item = Section> {
         let after_topics = [Section::Trials, Section::Exercises, Section::SavedWork];

@@ -7,13 +7,9 @@ use raft_library::stories::{self, Story, Topic};
 use super::{FIRST_STORIES, Section};
 use crate::state::page::Page;
 
-/// The section of the library that the reader has seen last.
-#[derive(Default)]
-pub struct LastSection(pub Cell<Option<Section>>);
-
 /// Returns the story after the open one, which can also have come by its share link.
 pub fn of_open_story(page: Page) -> Option<(&'static str, Section)> {
-    next_story(Story::told_by(&page.scenario())?, page.state::<LastSection>().0.get())
+    next_story(Story::told_by(&page.scenario())?, Section::seen_last(page))
 }
 
 /// Returns the name of the next story, and the section that lists it. A topic's last story leads to the next topic.

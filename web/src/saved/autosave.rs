@@ -4,18 +4,21 @@
 
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::value::Value;
 use raft_sim_scenario::{format, parse};
 
 use crate::host::storage::{self, Refusal};
 use crate::signal::*;
 use crate::state::learning::chapter_link;
 use crate::state::page::Page;
+use crate::state::raw_json;
 use crate::state::run::open_run::{Extras, Role, Servers};
+use crate::state::run::stored_extras::StoredExtras;
 
 const LAST_KEY: &str = "last";
 /// A copy of the link if its run was only watched. Earlier releases store none, so their runs count as edited.
 const WATCHED_KEY: &str = "last.watched";
-/// The link, the servers and the role, one on each line, and then a student's exercise. Most runs need none of this.
+/// A JSON object with the link, and with the extras of its run. Most runs have none.
 const EXTRAS_KEY: &str = "last.extras";
 
 /// Returns the stored link, if this version can open it.
@@ -23,28 +26,37 @@ pub(super) fn link() -> Option<String> {
     Some(storage::read(&storage::usable_name(LAST_KEY, can_open)).text).filter(|link| !link.is_empty())
 }
 
-/// Returns the extras of the stored link. They have no branches, which could fill the storage.
+/// Returns the extras of the stored link.
 pub(super) fn extras(link: &str) -> Extras {
     let stored = storage::read(EXTRAS_KEY).text;
-    let mut fields = stored.splitn(4, '\n');
-    let mut next = || fields.next().unwrap_or_default();
-
+    let (stored_link, extras) = if stored.starts_with('{') { read_extras(&stored) } else { read_lines(&stored) };
     // An import or an earlier release replaces only the link.
-    if next() != link {
-        return Extras::default();
-    }
-    let (servers, role) = (Servers::of_stored(next()), next());
-    let exercise = parse(next()).ok().map(|parsed| parsed.scenario.into());
-    Extras { servers, role: Role::of_stored(role, exercise), ..Extras::default() }
+    if stored_link == link { extras.extras() } else { Extras::default() }
+}
+
+fn read_extras(json: &str) -> (String, StoredExtras) {
+    let link = Value::read(json).ok().and_then(|object| Some(raw_json::read_string(object.field("link")?)?.to_owned()));
+    (link.unwrap_or_default(), StoredExtras::read(json).unwrap_or_default())
+}
+
+/// Reads the form of 0.3.0: the link, the servers and the role, one on each line, and then the text of the exercise.
+fn read_lines(stored: &str) -> (String, StoredExtras) {
+    let mut lines = stored.splitn(4, '\n').map(String::from);
+    let [link, servers, role, exercise] = [(); 4].map(|()| lines.next().unwrap_or_default());
+    (link, StoredExtras { servers, role, exercise, ..StoredExtras::default() })
 }
 
 fn store_extras(page: Page, link: &str) {
-    let Extras { name: _, branches: _, servers, role } = page.read(|playback| playback.open_run().extras);
-    let exercise = role.exercise().map(|exercise| format(exercise)).unwrap_or_default();
-    let stored = [link, servers.stored_name(), role.stored_name(), &exercise].join("\n");
+    // The branches could fill the storage.
+    let extras =
+        Extras { name: String::new(), branches: Vec::new(), ..page.read(|playback| playback.open_run().extras) };
+    let extras = StoredExtras::of(&extras);
 
-    let is_needed = servers != Servers::BuiltIn || !matches!(role, Role::Reader);
-    storage::replace(EXTRAS_KEY, is_needed.then_some(&stored));
+    let mut json = String::from("{\"link\": ");
+    raw_json::write_string(&mut json, link);
+    extras.write(&mut json);
+    json.push('}');
+    storage::replace(EXTRAS_KEY, (extras != StoredExtras::default()).then_some(&json));
 }
 
 /// Returns the stored link if the user has edited its run.

@@ -13,10 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::Sheet;
 
-use super::{ReadError, autosave, merge, raw_json};
+use super::{ReadError, autosave, merge};
 use crate::host::storage::{self, Refusal};
 use crate::host::stored_values::{self, Kind, Merge};
 use crate::host::versions;
+use crate::state::raw_json;
 
 const FIELD: &str = "values";
 

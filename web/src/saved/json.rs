@@ -7,8 +7,7 @@
 //! "done": ["terms"]}
 //! ```
 //!
-//! The format calls a branch a *future*: a run can have `future`, the name of its visible branch, and `futures`, its
-//! other branches. `servers`, `role` and `exercise` are there unless they are empty. `stories.rs` adds the fields of a story.
+//! A run also has the fields of `state/run/stored_extras.rs`, and `stories.rs` adds those of a story.
 //!
 //! `backup.rs` adds all other work to a file.
 //!
@@ -27,17 +26,17 @@ use raft_sim_engine::share_link::{self, LinkError};
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
-use super::{
-    CheckedRuns, LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, clean, raw_json, saved_branch,
-};
+use super::{CheckedRuns, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList};
 use crate::state::learning::progress::Done;
+use crate::state::raw_json::{self, read_string, write_string};
+use crate::state::run::stored_branch;
+use crate::state::run::stored_extras::{self, LONGEST_NAME, StoredExtras, clean, link_error};
 
 /// The end of the year 9999, in milliseconds since 1970. No real clock is past it.
 const TIMESTAMP_LIMIT: u64 = 253_402_300_800_000;
 
 const LIST_FIELDS: [&str; 4] = ["raftPlayground", "runs", "unread", "done"];
-const RUN_FIELDS: [&str; 11] =
-    ["name", "at", "link", "id", "draft", "noteDrafts", "future", "futures", "servers", "role", "exercise"];
+const RUN_FIELDS: [&str; 6] = ["name", "at", "link", "id", "draft", "noteDrafts"];
 
 impl SavedRunList {
     /// Returns the text of a file: JSON with one line for each run.
@@ -167,30 +166,8 @@ fn write_run(out: &mut String, run: &SavedRun) {
     write_string(out, &run.link);
     run.write_story(out);
     out.push_str(&run.other_fields);
-
-    let texts = [("servers", &run.servers), ("role", &run.role), ("exercise", &run.exercise), ("future", &run.branch)];
-    for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
-        out.extend([", \"", field, "\": "]);
-        write_string(out, text);
-    }
-    for (index, branch) in run.branches.iter().enumerate() {
-        out.push_str(if index == 0 { ", \"futures\": [" } else { ", " });
-        branch.write(out);
-    }
-    out.push_str(if run.branches.is_empty() { "}" } else { "]}" });
-}
-
-/// Appends a JSON string. Control characters become spaces.
-pub(super) fn write_string(out: &mut String, text: &str) {
-    out.push('"');
-    for c in text.chars() {
-        match c {
-            '"' | '\\' => out.extend(['\\', c]),
-            c if c.is_control() => out.push(' '),
-            c => out.push(c),
-        }
-    }
-    out.push('"');
+    run.extras.write(out);
+    out.push('}');
 }
 
 fn read_or_keep(text: &str, checked: &CheckedRuns) -> SavedRun {
@@ -228,32 +205,15 @@ pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     }
     share_link::decode(link).map_err(|error| SavedRunError::Link(link_error(&error)))?;
 
-    let branches = saved_branch::read(raw_json::field(text, "futures")).map_err(SavedRunError::Futures)?;
-    let branch = string_field("future").map(clean).unwrap_or_default();
-
-    let [servers, role, exercise] =
-        ["servers", "role", "exercise"].map(|name| string_field(name).unwrap_or_default().to_owned());
-    if !exercise.is_empty() {
-        share_link::decode(&exercise).map_err(|error| SavedRunError::Link(link_error(&error)))?;
+    let extras = StoredExtras::read(text).map_err(SavedRunError::Futures)?;
+    extras.check_branches().map_err(SavedRunError::Futures)?;
+    if !extras.exercise.is_empty() {
+        share_link::decode(&extras.exercise).map_err(|error| SavedRunError::Link(link_error(&error)))?;
     }
 
-    let other_fields = raw_json::other_fields(text, &RUN_FIELDS);
-    let link = link.to_owned();
-    let run =
-        SavedRun { name, at, link, branch, branches, servers, role, exercise, other_fields, ..SavedRun::default() };
+    let other_fields = raw_json::other_fields(text, &[&RUN_FIELDS[..], &stored_extras::FIELDS].concat());
+    let run = SavedRun { name, at, link: link.into(), extras, other_fields, ..SavedRun::default() };
     run.with_story_of(&item).ok_or(SavedRunError::Story)
-}
-
-/// Returns the reason why a saved link does not open. The page has written it, so its text has no typing mistake.
-pub(super) fn link_error(error: &LinkError) -> Text {
-    match error {
-        LinkError::Scenario(error) => raft_sim_scenario::text!(
-            "it needs a newer version of the playground, or is damaged (line {line}: {error})",
-            line = error.line,
-            error = error.text()
-        ),
-        _ => error.text(),
-    }
 }
 
 /// Reads the completed scenarios and chapters of a file. It omits unknown names.
@@ -267,13 +227,6 @@ fn read_done(field: Option<&Value<'_>>) -> Result<Done, ReadError> {
         done.join(&Done::read(name));
     }
     Ok(done)
-}
-
-pub(super) fn read_string<'a>(value: &'a Value<'_>) -> Option<&'a str> {
-    match value {
-        Value::Text(text) => Some(text),
-        _ => None,
-    }
 }
 
 /// The reason why a file or the stored text is refused.

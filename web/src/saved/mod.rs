@@ -5,11 +5,8 @@ pub(crate) mod shelf;
 pub(crate) mod last_run;
 mod json;
 mod checked_runs;
-mod extras;
 pub mod merge;
 mod backup;
-mod raw_json;
-pub(crate) mod saved_branch;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub(crate) mod autosave;
@@ -29,15 +26,15 @@ use raft_core::compact;
 use raft_sim_engine::share_link::MAX_LINK;
 
 use crate::state::learning::progress::Done;
+use crate::state::run::open_run::Extras;
+use crate::state::run::stored_branch::fitting;
+use crate::state::run::stored_extras::StoredExtras;
 
 pub use self::checked_runs::CheckedRuns;
 pub use self::json::{ReadError, SavedRunError};
-pub use self::saved_branch::{SavedBranch, fitting};
 
 /// The maximum number of saved runs.
 pub const MAX_RUNS: usize = 200;
-/// The maximum number of characters in a name.
-pub const LONGEST_NAME: usize = 80;
 /// The maximum size of the stored runs in bytes.
 pub const MAX_LIST_BYTES: usize = 4 * 1024 * 1024;
 /// The maximum size of a file in bytes. A browser stores about five million characters, of up to three bytes each.
@@ -54,16 +51,8 @@ pub struct SavedRun {
     pub at: u64,
     /// The part of its link from `#` on.
     pub link: String,
-    /// The name of the visible branch; may be empty.
-    pub branch: String,
-    /// The other branches, as many as [`fitting`] returns.
-    pub branches: Vec<SavedBranch>,
-    /// The stored name of its servers; empty for the built-in Raft.
-    pub servers: String,
-    /// The stored name of the user's part in an exercise; may be empty.
-    pub role: String,
-    /// The link to the exercise that a student has begun; else empty.
-    pub exercise: String,
+    /// The parts of the run that its link lacks, with as many branches as [`fitting`] returns.
+    pub extras: StoredExtras,
     /// The id of a story that is saved with each edit.
     pub id: Option<String>,
     /// The unfinished work on such a story.
@@ -100,15 +89,13 @@ pub struct Merged {
     pub left: usize,
 }
 
-/// Returns a valid name: one line, limited in length, without characters that change the direction of the text around
-/// them.
-pub fn clean(name: &str) -> String {
-    let changes_direction =
-        |c| matches!(c, '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}');
-    let plain: String = name.chars().map(|c| if c.is_control() || changes_direction(c) { ' ' } else { c }).collect();
-
-    let truncated: String = plain.trim().chars().take(LONGEST_NAME).collect();
-    truncated.trim_end().to_owned()
+impl SavedRun {
+    /// Returns the saved form of the open run, without a name.
+    pub fn of(link: String, extras: &Extras) -> SavedRun {
+        let mut extras = StoredExtras::of(extras);
+        extras.branches = fitting(&[&*link, &extras.exercise].concat(), extras.branches);
+        SavedRun { link, extras, ..SavedRun::default() }
+    }
 }
 
 impl SavedRunList {
@@ -164,7 +151,9 @@ impl SavedRunList {
         for run in core::mem::take(&mut other.runs) {
             // Unlike a file, that list is then deleted, so a run that differs only in its branches is new too.
             let is_same = |known: &SavedRun| {
-                known.has_content_of(&run) && known.branches == run.branches && known.other_fields == run.other_fields
+                known.has_content_of(&run)
+                    && known.extras.branches == run.extras.branches
+                    && known.other_fields == run.other_fields
             };
             if self.runs.iter().any(is_same) {
                 continue;
@@ -187,6 +176,8 @@ mod tests {
     use raft_sim_engine::share_link;
 
     use super::*;
+    use crate::state::run::stored_branch::SavedBranch;
+    use crate::state::run::stored_extras::{LONGEST_NAME, clean};
 
     fn saved_run(name: &str, at: u64) -> SavedRun {
         let link = "#demo=figure-8&at=300ms".into();
@@ -232,7 +223,10 @@ mod tests {
         for names in [&["what \"if\""][..], &["", "b"]] {
             let branches = names.iter().zip(1..).map(|(name, server)| branch(name, server)).collect();
             let mut list = list(&["a", "b"]);
-            list.runs[1] = SavedRun { branch: "the first".into(), branches, ..list.runs[1].clone() };
+            list.runs[1] = SavedRun {
+                extras: StoredExtras { name: "the first".into(), branches, ..StoredExtras::default() },
+                ..list.runs[1].clone()
+            };
             assert_eq!(SavedRunList::read(&list.text()), Ok(list));
         }
     }
@@ -334,8 +328,8 @@ mod tests {
         check_refused(&branches("[7]"), needs);
         check_refused(&branches(r##"[{"name": "", "from": -1, "link": "#demo=terms"}]"##), needs);
         check_refused(&branches(r##"[{"name": "", "from": 1, "link": "#demo=terms"}]"##), needs);
-        let mut one = String::new();
-        branch("", 1).write(&mut one);
+        let one = format!(r#"{{"name": "", "from": 1, "link": "{}"}}"#, branch("", 1).link);
+        check_refused(&branches(r#"[{"name": "", "from": 1, "end": 2, "text": "raft 1"}]"#), needs);
         assert!(SavedRunList::read(&branches(&format!("[{one}]"))).is_ok());
         check_refused(
             &branches(&format!("[{}]", vec![one; 65].join(","))),

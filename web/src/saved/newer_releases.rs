@@ -1,6 +1,7 @@
 //! Tests of stored lists that a newer release has written.
 
-use super::{CheckedRuns, MAX_RUNS, SavedBranch, SavedRun, SavedRunList};
+use super::{CheckedRuns, MAX_RUNS, SavedRun, SavedRunList};
+use crate::state::run::stored_branch::SavedBranch;
 
 const KNOWN: &str = r##"{"name": "Lecture 1", "at": 1, "link": "#demo=figure-8"}"##;
 const NEWER: &str =
@@ -88,10 +89,10 @@ fn runs_that_do_not_fit_stay_in_their_own_list() {
 fn a_run_that_was_put_aside_keeps_its_branches() {
     let mut list = read(&stored(&[KNOWN]));
     let mut other = list.clone();
-    other.runs[0].branches.push(SavedBranch::default());
+    other.runs[0].extras.branches.push(SavedBranch::default());
 
     assert_eq!(list.take_over(other).runs, []);
-    assert_eq!(Vec::from_iter(list.runs.iter().map(|run| run.branches.len())), [0, 1]);
+    assert_eq!(Vec::from_iter(list.runs.iter().map(|run| run.extras.branches.len())), [0, 1]);
 }
 
 #[test]

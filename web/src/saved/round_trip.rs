@@ -17,9 +17,10 @@ use raft_sim_scenario::document::Document;
 use raft_sim_scenario::parse;
 use raft_sim_scenario::pointer::caption_of;
 
-use super::{SavedBranch, SavedRun, SavedRunList};
+use super::{SavedRun, SavedRunList};
 use crate::state::place::activity::{END, Layout};
 use crate::state::playback::{Edit, Playback};
+use crate::state::run::stored_branch::SavedBranch;
 
 const FAULTS: &[&str] = &["crash", "restart", "pause", "resume", "isolate", "timeout"];
 const OTHER_ACTIONS: &[&str] = &["write x=1", "write y=2", "read x", "heal", "hold S1->S2", "release all"];
@@ -260,8 +261,7 @@ impl Author {
 
     /// Saves the run by name and as a story, and checks both after the browser has stored them.
     fn check_saved_work(&self) {
-        let branches = self.playback.branches().iter().map(SavedBranch::of).collect();
-        let run = SavedRun { name: "Run".into(), link: self.link(), branches, ..SavedRun::default() };
+        let run = SavedRun { name: "Run".into(), ..SavedRun::of(self.link(), &self.playback.open_run().extras) };
         let cursor = Cursor::of(self.playback.run());
         let stored = Editor::new(self.playback.scenario().clone(), cursor, String::from).stored_for_sandbox();
         let story = SavedRun {
@@ -276,6 +276,7 @@ impl Author {
 
         self.check_link(&list.runs[0].link, "a saved run");
         let branches = list.runs[0]
+            .extras
             .branches
             .iter()
             .filter_map(SavedBranch::branch)

@@ -8,12 +8,13 @@ use raft_sim_scenario::text::Text;
 use super::autosave::fragment;
 use super::backup::Values;
 use super::store::{self, change_list, load_list, recover};
-use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, clean, text as texts};
+use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, text as texts};
 use crate::host::storage::{self, Refusal};
 use crate::host::{self, scheduler};
 use crate::signal::{SetIfNew as _, *};
 use crate::state::learning::progress::{self, Done};
 use crate::state::page::Page;
+use crate::state::run::stored_extras::clean;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -79,7 +80,7 @@ impl Shelf {
 
     /// Opens a saved run.
     pub fn open_run(self, run: &SavedRun) {
-        self.page.reopen(&run.own_link(), run.extras());
+        self.page.reopen(&run.own_link(), run.extras.extras());
     }
 
     /// Checks the links of runs without blocking the page, and then calls a function, even if the dialog is closed.
@@ -173,8 +174,8 @@ impl Shelf {
 
         let extras = self.page.read(|playback| playback.open_run().extras);
         let branch_count = extras.branches.len();
-        let run = SavedRun { name, at: host::unix_millis(), ..SavedRun::of(link, extras) };
-        let dropped_branches = branch_count - run.branches.len();
+        let run = SavedRun { name, at: host::unix_millis(), ..SavedRun::of(link, &extras) };
+        let dropped_branches = branch_count - run.extras.branches.len();
 
         storage::ask_to_persist();
         self.change(move |list| match list.save(run.clone()) {

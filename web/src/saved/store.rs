@@ -7,10 +7,11 @@ use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{CheckedRuns, MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
+use super::{CheckedRuns, MAX_LIST_BYTES, SavedRun, SavedRunList, text as texts};
 use crate::host;
 use crate::host::storage::{self, Refusal};
 use crate::state::page::Page;
+use crate::state::run::stored_extras::clean;
 
 const SAVED_KEY: &str = "saved";
 

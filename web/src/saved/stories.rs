@@ -5,8 +5,9 @@ use raft_sim_classroom::whiteboard::StoredStory;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_traces::value::Value;
 
-use super::json::{read_string, write_string};
-use super::{Full, MAX_RUNS, SavedRun, SavedRunList, clean};
+use super::{Full, MAX_RUNS, SavedRun, SavedRunList};
+use crate::state::raw_json::{read_string, write_string};
+use crate::state::run::stored_extras::clean;
 
 const MAX_ID_LENGTH: usize = 32;
 
@@ -40,10 +41,11 @@ impl SavedRun {
     pub(super) fn has_content_of(&self, other: &SavedRun) -> bool {
         let is_same_run = (&self.link, &self.name, &self.draft, &self.unread)
             == (&other.link, &other.name, &other.draft, &other.unread);
-        let has_branch = |theirs| self.branches.iter().any(|ours| ours.has_content_of(theirs));
-        let texts = [(&self.branch, &other.branch), (&self.servers, &other.servers), (&self.role, &other.role)];
+        let (ours, theirs) = (&self.extras, &other.extras);
+        let has_branch = |branch| ours.branches.iter().any(|known| known.has_content_of(branch));
+        let texts = [(&ours.name, &theirs.name), (&ours.servers, &theirs.servers), (&ours.role, &theirs.role)];
         let has_texts = texts.iter().all(|(ours, theirs)| theirs.is_empty() || ours == theirs);
-        is_same_run && has_texts && other.branches.iter().all(has_branch)
+        is_same_run && has_texts && theirs.branches.iter().all(has_branch)
     }
 
     /// Adds the JSON fields of a story.

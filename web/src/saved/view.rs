@@ -14,7 +14,7 @@ use super::backup::Values;
 use super::shelf::{Shelf, Status, storage_warning};
 use super::store::{self, change_list, load_list, recover};
 use super::stories_view::time_of;
-use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, clean, text as texts};
+use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::copy_and_save::file_url;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
@@ -26,6 +26,7 @@ use crate::signal::SetIfNew as _;
 use crate::state::learning::progress::{self, Done};
 use crate::state::page::{Dialog, Page, use_page};
 use crate::state::place::activity::Layout;
+use crate::state::run::stored_extras::clean;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -228,8 +229,8 @@ fn SavedRunItem(state: Shelf, index: usize, run: SavedRun) -> impl IntoView {
     };
 
     let saved_at = time_of(&run);
-    let other_branches =
-        (!run.branches.is_empty()).then(|| view! { <small>{t(common::other_branches(run.branches.len()))}</small> });
+    let other_branches = (!run.extras.branches.is_empty())
+        .then(|| view! { <small>{t(common::other_branches(run.extras.branches.len()))}</small> });
     view! {
         <li>
             <button class="kept-open" on:click=open>

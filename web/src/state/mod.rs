@@ -13,6 +13,7 @@ pub mod learning;
 pub mod sharing;
 pub mod embed_options;
 pub mod keymap;
+pub(crate) mod raw_json;
 
 pub use raft_library::{rule_topics, scenarios};
 

@@ -9,7 +9,6 @@ use raft_sim_engine::timeline::go_to::{Goal, Stop};
 use raft_sim_scenario::text::Text;
 
 use super::text as texts;
-use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::playback::{InVain, Playback, SearchEnd};
 use crate::text::common;

@@ -173,7 +173,6 @@ fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle
     if arrival == Arrival::Action {
         left_place::forget(page);
     }
-    page.state::<crate::library::next_story::LastSection>().0.set(Some(section));
     page.open_library(section.name(), last_story);
     Ok(())
 }

@@ -7,7 +7,6 @@ use raft_sim_engine::timeline::compare::Contrast;
 
 use super::Page;
 use crate::host::scheduler;
-use crate::signal::*;
 
 /// A modal dialog, which `app/dialogs.rs` shows while it is in `page.dialog`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,26 +1,88 @@
-//! The things that the browser stores with an entry of its history, because the URL cannot hold them: the text of a
-//! run that is too large, and the run's [`Extras`]. They survive a reload, and the browser deletes them with the entry.
-//!
-//! The state is an object, of which earlier releases wrote only the text, or the first three fields:
+//! The things that the browser stores with an entry of its history, because the URL cannot hold them. They survive a
+//! reload, and the browser deletes them with the entry.
 //!
 //! ```text
-//! {text: "", name: "the open branch", branches: [{name: "", from: 900000, end: 2000000, text: "raft 1\n…"}],
-//!  servers: "program", role: "student", exercise: "raft 1\n…"}
+//! {"id": 4711, "text": "", "section": "elections", …the fields of `run/stored_extras.rs`}
 //! ```
+//!
+//! Earlier releases wrote only the text, or an object without an id, which has `name` and `branches` for the branches.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
-use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::value::Value;
-use raft_sim_scenario::{Scenario, format, parse};
 
+use super::activity::Layout;
 use crate::host;
 use crate::signal::*;
 use crate::state::page::Page;
-use crate::state::place::activity::Layout;
-use crate::state::run::open_run::{Extras, Role, Servers};
+use crate::state::raw_json::{read_string, write_string};
+use crate::state::run::open_run::{Extras, Servers};
+use crate::state::run::stored_branch::SavedBranch;
+use crate::state::run::stored_extras::StoredExtras;
+
+/// The number by which the page knows an entry that it has written. Two entries can have the same URL.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct EntryId(pub u64);
+
+impl EntryId {
+    /// Draws an id, of as many bits as a number of JavaScript keeps.
+    pub(super) fn random() -> EntryId {
+        EntryId(host::random() >> 12)
+    }
+}
+
+/// The state of an entry that this tab has written, also before a reload. A typed or clicked URL has none.
+pub struct EntryState {
+    /// `None` if an earlier release has written it.
+    pub id: Option<EntryId>,
+    /// The text of the run, if the URL does not have it.
+    pub text: Option<String>,
+    /// The section of the library from which the user has come.
+    pub section: Option<String>,
+    json: String,
+}
+
+impl EntryState {
+    /// Reads the state of the current entry.
+    pub fn current() -> Option<EntryState> {
+        let json = host::entry_state()?;
+        let state = Value::read(&json).ok()?;
+        let text = read_string(state.field("text").unwrap_or(&state))?;
+
+        let id = state.field("id").and_then(Value::count).map(EntryId);
+        let text = (!text.is_empty()).then(|| text.to_owned());
+        let section = state.field("section").and_then(read_string).map(String::from);
+        Some(EntryState { id, text, section, json })
+    }
+
+    /// Returns the extras of the run. This unpacks each branch.
+    pub fn extras(&self) -> Extras {
+        let stored = match self.id {
+            Some(_) => StoredExtras::read(&self.json),
+            None if self.json.starts_with('{') => StoredExtras::read_as(&self.json, "name", "branches"),
+            None => Ok(StoredExtras::default()),
+        };
+        stored.unwrap_or_default().extras()
+    }
+}
+
+/// Returns the JSON of the state for the open run. `text` is the part that its URL leaves out.
+pub(super) fn of(page: Page, EntryId(id): EntryId, text: &str) -> String {
+    let mut json = format!("{{\"id\": {id}, \"text\": ");
+    write_string(&mut json, text);
+    if let Some(section) = page.last_section() {
+        json.push_str(", \"section\": ");
+        write_string(&mut json, &section);
+    }
+
+    let mut extras = extras_to_store(page);
+    let branches = stored_branches(page, std::mem::take(&mut extras.branches));
+    StoredExtras { branches, ..StoredExtras::of(&extras) }.write(&mut json);
+    json + "}"
+}
 
 /// Returns the extras of the open run, as far as they belong into the entry.
 fn extras_to_store(page: Page) -> Extras {
@@ -30,81 +92,30 @@ fn extras_to_store(page: Page) -> Extras {
     if is_hidden || extras.servers == Servers::Recording { Extras::default() } else { extras }
 }
 
-/// Returns the [`digest`] of the open run's extras.
-pub fn extras_digest(page: Page) -> u64 {
-    digest(&extras_to_store(page))
-}
-
-/// Returns a number that changes with the extras, and is quick to compute.
-pub fn digest(Extras { name, branches, servers, role }: &Extras) -> u64 {
+/// Returns a number that changes with the extras of the open run, and is quick to compute.
+pub(super) fn extras_digest(page: Page) -> u64 {
+    let Extras { name, branches, servers, role } = extras_to_store(page);
     let others: Vec<_> = branches.iter().map(|branch| (&branch.name, branch.from, branch.end)).collect();
     Digest::of(&(name, others, servers.stored_name(), role.stored_name()))
 }
 
-/// Returns the state for the open run. `text` is the part that its URL leaves out.
-pub fn of(page: Page, text: String) -> String {
-    let stored = |branch: &Branch| {
-        let (name, text) = (json_string(&branch.name), json_string(&format(&branch.scenario)));
-        format!(r#"{{"name": {name}, "from": {}, "end": {}, "text": {text}}}"#, branch.from.0, branch.end.0)
+/// The branches of the last state. Packing a long one takes a frame, and most of them stay from one write to the next.
+#[derive(Default)]
+struct LastBranches(RefCell<Vec<(Branch, SavedBranch)>>);
+
+fn stored_branches(page: Page, branches: Vec<Branch>) -> Vec<SavedBranch> {
+    let LastBranches(last) = page.state();
+    let known = last.take();
+    let with_stored_form = |branch: Branch| {
+        let is_same = |other: &Branch| {
+            Arc::ptr_eq(&other.scenario, &branch.scenario)
+                && (&other.name, other.from, other.end) == (&branch.name, branch.from, branch.end)
+        };
+        let stored = known.iter().find(|(other, _)| is_same(other)).map(|(_, stored)| stored.clone());
+        let stored = stored.unwrap_or_else(|| SavedBranch::of(&branch));
+        (branch, stored)
     };
 
-    let Extras { name, branches, servers, role } = extras_to_store(page);
-    let branches = branches.iter().map(stored).collect::<Vec<_>>().join(", ");
-    let exercise = role.exercise().map(|exercise| format(exercise)).unwrap_or_default();
-    let [text, name, servers, role, exercise] =
-        [&text, &name, servers.stored_name(), role.stored_name(), &exercise].map(json_string);
-    format!(
-        r#"{{"text": {text}, "name": {name}, "branches": [{branches}], "servers": {servers}, "role": {role}, "exercise": {exercise}}}"#
-    )
-}
-
-fn json_string(text: &str) -> String {
-    let mut json = String::from('"');
-    for c in text.chars() {
-        match c {
-            '"' | '\\' => json.extend(['\\', c]),
-            '\0'..' ' => json += &format!("\\u{:04x}", u32::from(c)),
-            _ => json.push(c),
-        }
-    }
-    json + "\""
-}
-
-/// Returns the text that was too large for the URL.
-pub fn stored_text() -> Option<String> {
-    let json = host::entry_state()?;
-    let state = Value::read(&json).ok()?;
-    text_of(state.field("text").unwrap_or(&state)).filter(|text| !text.is_empty()).map(String::from)
-}
-
-/// Returns the extras in the current entry; `None` if this tab has not written it.
-pub fn stored_extras() -> Option<Extras> {
-    let json = host::entry_state()?;
-    let state = Value::read(&json).ok()?;
-    if text_of(&state).is_some() {
-        return Some(Extras::default());
-    }
-
-    let text = |name| state.field(name).and_then(text_of).unwrap_or_default();
-    let Value::List(branches) = state.field("branches")? else { return None };
-    Some(Extras {
-        name: text("name").into(),
-        branches: branches.iter().filter_map(read_branch).collect(),
-        servers: Servers::of_stored(text("servers")),
-        role: Role::of_stored(text("role"), read_scenario(&state, "exercise")),
-    })
-}
-
-fn read_branch(stored: &Value<'_>) -> Option<Branch> {
-    let time = |name| stored.field(name).and_then(Value::count).map(Time);
-    let name = text_of(stored.field("name")?)?.into();
-    Some(Branch { scenario: read_scenario(stored, "text")?, from: time("from")?, end: time("end")?, name })
-}
-
-fn read_scenario(stored: &Value<'_>, field: &str) -> Option<Arc<Scenario>> {
-    Some(parse(text_of(stored.field(field)?)?).ok()?.scenario.into())
-}
-
-fn text_of<'a>(value: &'a Value<'_>) -> Option<&'a str> {
-    if let Value::Text(text) = value { Some(text) } else { None }
+    last.replace(branches.into_iter().map(with_stored_form).collect());
+    last.borrow().iter().map(|(_, stored)| stored.clone()).collect()
 }

@@ -10,10 +10,11 @@ use std::cell::{Cell, RefCell};
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
-use super::entry_state;
+use super::entry_state::{self, EntryId, EntryState};
 use super::opening::{self, Arrival};
 use super::screen_route::{self, Occasion, dialog_of};
-use crate::host::{self, WriteMode, scheduler};
+use super::unwritten;
+use crate::host::{self, Event, WriteMode, scheduler};
 use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
@@ -33,6 +34,8 @@ const MAX_LEFT_RUNS: usize = 32;
 #[derive(Clone, Default)]
 struct Entry {
     fragment: String,
+    /// `None` if the page has not written it.
+    id: Option<EntryId>,
     /// The route of the screen for which the fragment stands. A link keeps its own spelling until the screen changes.
     route: Route,
     /// The value of `Page::visit`.
@@ -44,17 +47,14 @@ struct Entry {
 }
 
 impl Entry {
+    /// Returns false if its screen is gone already, or if its URL did not open.
+    fn shows_screen(&self, page: Page) -> bool {
+        self.visit == page.visit.get_untracked() && !self.has_not_opened
+    }
+
     fn is_up_to_date(&self, page: Page, route: &Route) -> bool {
         self.route == *route && self.extras == entry_state::extras_digest(page)
     }
-}
-
-/// A run that the user has left, with the URL under which Back and Forward find it in the same tab. Two entries can
-/// have the same URL, and differ in their extras.
-struct LeftRun {
-    fragment: String,
-    extras: u64,
-    run: OpenRun,
 }
 
 #[derive(Default)]
@@ -62,9 +62,8 @@ struct History {
     entry: RefCell<Entry>,
     /// The entry before it, if the current one has only added a dialog to the sandbox.
     behind_dialog: RefCell<Option<Entry>>,
-    left_runs: RefCell<Vec<LeftRun>>,
-    /// True while the URL lacks a change of the screen.
-    is_behind: Cell<bool>,
+    /// The runs that the user has left, for Back and Forward in the same tab.
+    left_runs: RefCell<Vec<(EntryId, OpenRun)>>,
     /// The real time in milliseconds before which a change of the run is not written.
     quiet_at: Cell<u64>,
     /// The number of the latest timer. Earlier ones do nothing.
@@ -105,14 +104,32 @@ pub fn follow(page: Page, title_of: fn(Page) -> String) {
             host::set_title(&title);
         }
     });
+
+    host::listen(Event::Hidden, move || _ = keep_unwritten(page));
 }
 
-/// Remembers the run of the entry that the browser has just left. It is too late to write that entry, so the run must
-/// match its URL.
-pub(super) fn keep_left_run(page: Page) {
-    if !history(page).is_behind.get() {
+/// Keeps the screen of the entry that the browser has just left, and brings the new entry up to date.
+pub(super) fn change_entry(page: Page) {
+    if keep_unwritten(page) {
         keep_run(page);
     }
+    unwritten::write();
+}
+
+/// Notes what the page's entry lacks, because it can no longer be written. Returns true if the entry will bring the
+/// screen back.
+fn keep_unwritten(page: Page) -> bool {
+    let Some(entry) = followed_entry(page).filter(|entry| entry.shows_screen(page)) else { return false };
+    // A link that the page has not written opens as it does anywhere else.
+    let Some(id) = entry.id else { return false };
+
+    let route = untrack(|| screen_route::route(page, entry.route.overlay.clone(), Occasion::Leaving));
+    if entry.is_up_to_date(page, &route) {
+        unwritten::forget(id);
+        return true;
+    }
+    let (fragment, state) = contents(page, id, &route);
+    unwritten::keep(id, &fragment, &state)
 }
 
 /// Takes note of the entry at which the browser is after an opening.
@@ -127,6 +144,7 @@ pub(super) fn arrive(page: Page, arrival: Arrival) {
 
     if arrival == Arrival::Url && !page.is_embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), Occasion::Staying));
+        entry.id = EntryState::current().and_then(|state| state.id);
         entry.visit = page.visit.get_untracked();
         entry.extras = entry_state::extras_digest(page);
         entry.has_not_opened = false;
@@ -140,14 +158,7 @@ pub fn keep_refused_url(page: Page) {
 
 /// Writes the present moment into the current entry, so that Back returns to it.
 pub fn leave(page: Page) {
-    let Some(entry) = writable_entry(page) else { return };
-    if entry.visit != page.visit.get_untracked() {
-        // The screen of this entry is gone already.
-        return;
-    }
-    if entry.has_not_opened {
-        return;
-    }
+    let Some(entry) = writable_entry(page).filter(|entry| entry.shows_screen(page)) else { return };
 
     let route = untrack(|| screen_route::route(page, entry.route.overlay.clone(), Occasion::Leaving));
     if !entry.is_up_to_date(page, &route) {
@@ -171,30 +182,30 @@ pub fn return_from_dialog(page: Page) -> bool {
     true
 }
 
-/// Returns the run that this tab has left at the current entry, which has these extras.
-pub fn left_run(page: Page, stored: &Extras) -> Option<OpenRun> {
+/// Returns the run that this tab has left at an entry.
+pub fn left_run(page: Page, id: EntryId) -> Option<OpenRun> {
     // A URL without a fragment can mean another run by now.
-    let fragment = Some(host::fragment()).filter(|fragment| !fragment.is_empty())?;
-    let extras = entry_state::digest(stored);
-
-    let runs = history(page).left_runs.borrow();
-    runs.iter().rfind(|left| left.fragment == fragment && left.extras == extras).map(|left| left.run.clone())
+    if host::fragment().is_empty() {
+        return None;
+    }
+    history(page).left_runs.borrow().iter().rfind(|(left, _)| *left == id).map(|(_, run)| run.clone())
 }
 
-/// Returns true if the browser has gone to an entry with the same URL and other extras, which fires no `hashchange`.
-pub fn is_at_other_extras(page: Page) -> bool {
+/// Returns true if the browser has gone to another entry with the same URL, which fires no `hashchange`.
+pub fn is_at_twin_entry(page: Page) -> bool {
     let entry = history(page).entry.borrow();
-    entry.fragment == host::fragment()
-        && entry_state::stored_extras().is_some_and(|stored| entry_state::digest(&stored) != entry.extras)
+    entry.fragment == host::fragment() && EntryState::current().is_some_and(|state| state.id != entry.id)
+}
+
+/// Returns the entry that follows the screen; `None` while the page writes no history.
+fn followed_entry(page: Page) -> Option<Entry> {
+    let is_silent = page.is_embed || untrack(|| opening::is_underway(page)) || host::has_stopped();
+    (!is_silent).then(|| history(page).entry.borrow().clone())
 }
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
 fn writable_entry(page: Page) -> Option<Entry> {
-    if page.is_embed || untrack(|| opening::is_underway(page)) || host::has_stopped() {
-        return None;
-    }
-    let entry = history(page).entry.borrow().clone();
-    (entry.fragment == host::fragment()).then_some(entry)
+    followed_entry(page).filter(|entry| entry.fragment == host::fragment())
 }
 
 /// Writes the route of the screen: at once for another screen, and debounced for changes of the same run.
@@ -213,7 +224,7 @@ fn update(page: Page) {
     }
 
     if entry.is_up_to_date(page, &route) {
-        return set_behind(page, false);
+        return set_behind(false);
     }
     replace_debounced(page, route);
 }
@@ -227,7 +238,9 @@ fn replace_debounced(page: Page, route: Route) {
     // The stops of a story, the moves of a level and the answers on a sheet come one by one, and their URLs are cheap
     // to format.
     let is_sheet = matches!(route.overlay, Some(Overlay::Sheet(_)));
-    if is_quiet || is_sheet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
+    // Only an entry with an id can get its last change afterwards.
+    let lacks_id = history(page).entry.borrow().id.is_none();
+    if is_quiet || lacks_id || is_sheet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
         write(page, route, WriteMode::Replace);
     } else {
         update_later(page, QUIET_MILLIS);
@@ -238,7 +251,7 @@ fn update_later(page: Page, milliseconds: u64) {
     let History { latest_timer, quiet_at, .. } = history(page);
     let timer = latest_timer.get() + 1;
     latest_timer.set(timer);
-    set_behind(page, true);
+    set_behind(true);
 
     scheduler::later(milliseconds, move || {
         if latest_timer.get() == timer {
@@ -249,8 +262,8 @@ fn update_later(page: Page, milliseconds: u64) {
 }
 
 fn write(page: Page, route: Route, mode: WriteMode) {
-    let base = host::url_without_fragment();
-    let (fragment, stored) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(base.len()));
+    let id = EntryId::random();
+    let (fragment, state) = contents(page, id, &route);
 
     let extras = entry_state::extras_digest(page);
     let is_other_run = fragment != host::fragment() || extras != history(page).entry.borrow().extras;
@@ -258,7 +271,7 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     // An iframe shares the history of its host, and must not add entries to it.
     let pushes = mode == WriteMode::Push && is_other_run && host::is_top();
     let mode = if pushes { WriteMode::Push } else { WriteMode::Replace };
-    let is_refused = !host::write_entry(mode, &(base + &fragment), &entry_state::of(page, stored));
+    let is_refused = !host::write_entry(mode, &(host::url_without_fragment() + &fragment), &state);
 
     // A rate limit passes, but a sandboxed iframe may refuse forever, so only a top-level page retries.
     if is_refused && host::is_top() {
@@ -266,8 +279,17 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     }
 
     let visit = page.visit.get_untracked();
-    history(page).entry.replace(Entry { fragment: host::fragment(), route, visit, extras, has_not_opened: false });
-    set_behind(page, false);
+    let written = Entry { fragment: host::fragment(), id: Some(id), route, visit, extras, has_not_opened: false };
+    if let Some(old_id) = history(page).entry.replace(written).id {
+        unwritten::forget(old_id);
+    }
+    set_behind(false);
+}
+
+/// Returns the fragment and the state of an entry for a route.
+fn contents(page: Page, id: EntryId, route: &Route) -> (String, String) {
+    let (fragment, text) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(host::url_without_fragment().len()));
+    (fragment, entry_state::of(page, id, &text))
 }
 
 /// Returns a fragment of at most this many bytes, and the text that it leaves out.
@@ -293,23 +315,23 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
     (Route { place: Place::Large(screen_route::id_of(&text)), ..route }.to_string(), text)
 }
 
-/// Remembers the open run under the URL of the current entry.
+/// Remembers the open run under the id of the page's entry.
 fn keep_run(page: Page) {
-    let entry = history(page).entry.borrow();
-    let left = LeftRun { fragment: entry.fragment.clone(), extras: entry.extras, run: page.read(Playback::open_run) };
+    let Some(id) = history(page).entry.borrow().id else { return };
+    // The run behind these layouts does not belong to their URL.
+    if matches!(page.layout.get_untracked(), Layout::Missing | Layout::Library) {
+        return;
+    }
 
     let mut runs = history(page).left_runs.borrow_mut();
+    runs.retain(|(left, _)| *left != id);
     if runs.len() == MAX_LEFT_RUNS {
         runs.remove(0);
     }
-    // The run behind these layouts does not belong to their URL.
-    if !matches!(page.layout.get_untracked(), Layout::Missing | Layout::Library) {
-        runs.push(left);
-    }
+    runs.push((id, page.read(Playback::open_run)));
 }
 
-/// Notes whether the URL and the screen differ. Browser tests wait until the attribute is removed.
-pub(super) fn set_behind(page: Page, is_behind: bool) {
-    history(page).is_behind.set(is_behind);
+/// Tells tests whether the URL and the screen differ. They wait until the attribute is removed.
+pub(super) fn set_behind(is_behind: bool) {
     host::mark("data-url-behind", is_behind.then_some(""));
 }

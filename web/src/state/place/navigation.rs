@@ -11,6 +11,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
+use std::cell::RefCell;
 
 use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
 use crate::signal::*;
@@ -26,6 +27,10 @@ pub(crate) struct Origin {
     pub route: Route,
     pub scenario: Arc<Scenario>,
 }
+
+/// The name of the library's section that the user has seen last. Its list decides which story comes next.
+#[derive(Default)]
+struct LastSection(RefCell<Option<String>>);
 
 impl Page {
     /// Opens a route, once the code for it has been downloaded. Returns false if it is refused at once.
@@ -193,6 +198,18 @@ impl Page {
         self.hide_menu();
         self.dismiss_notice();
         self.enter_with(Activity::Library(Box::new(OpenLibrary { section, behind, last_story })), &|_| ());
+        // The entry that the user has just left keeps the section from which they came there.
+        self.set_last_section(Some(section.into()));
+    }
+
+    /// Returns the name of the library's section that the user has seen last on their way to this place.
+    pub fn last_section(&self) -> Option<String> {
+        self.state::<LastSection>().0.borrow().clone()
+    }
+
+    /// Replaces that section.
+    pub fn set_last_section(&self, section: Option<String>) {
+        self.state::<LastSection>().0.replace(section);
     }
 
     /// Returns from the library to the place behind it.

@@ -69,8 +69,7 @@ pub fn begin(page: Page, arrival: Arrival) -> RequestId {
 
     match arrival {
         Arrival::Action => history::leave(page),
-        Arrival::Url if request.is_first() => {}
-        Arrival::Url => history::keep_left_run(page),
+        Arrival::Url => history::change_entry(page),
     }
     set_underway(page, request);
     request
@@ -99,7 +98,7 @@ pub fn end(page: Page, arrival: Arrival) {
 }
 
 fn set_underway(page: Page, request: RequestId) {
-    history::set_behind(page, true);
+    history::set_behind(true);
     opening(page).set(Opening::Underway(request));
 }
 

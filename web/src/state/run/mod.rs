@@ -5,6 +5,8 @@
 
 mod access;
 pub mod open_run;
+pub mod stored_extras;
+pub mod stored_branch;
 pub(crate) mod actions;
 mod editing;
 pub(crate) mod undo;

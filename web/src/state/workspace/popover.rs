@@ -1,7 +1,6 @@
 //! The cards of the control bar, of which at most one is open. Their frame is in `components/popover.rs`.
 
 use crate::host;
-use crate::signal::*;
 use crate::state::page::Page;
 
 /// The cards of the control bar.

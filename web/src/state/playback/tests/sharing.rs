@@ -13,9 +13,11 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
 
 use super::user::{Shown, User, settle};
-use crate::saved::{SavedBranch, SavedRun, SavedRunList};
+use crate::saved::{SavedRun, SavedRunList};
 use crate::state::place::activity::Layout;
 use crate::state::playback::{Edit, Playback};
+use crate::state::run::stored_branch::SavedBranch;
+use crate::state::run::stored_extras::StoredExtras;
 use crate::state::story::diagram_link::{named_in_link, opened_by_link};
 use crate::state::workspace::DiagramKind;
 
@@ -88,9 +90,14 @@ fn check_url(user: &User) {
 fn check_saved_work(user: &User) {
     let shown = &user.playback;
     let branches = shown.branches().iter().map(SavedBranch::of).collect();
-    let branches = crate::saved::fitting("", branches);
+    let branches = crate::state::run::stored_branch::fitting("", branches);
     let link = shown.route_to_moment().to_string();
-    let run = SavedRun { name: "Run".into(), link, branches, ..SavedRun::default() };
+    let run = SavedRun {
+        name: "Run".into(),
+        link,
+        extras: StoredExtras { branches, ..StoredExtras::default() },
+        ..SavedRun::default()
+    };
 
     let stored = Editor::new(shown.scenario().clone(), Cursor::of(shown.run()), String::from).stored_for_sandbox();
     let story = SavedRun {

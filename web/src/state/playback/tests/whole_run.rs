@@ -318,12 +318,12 @@ impl Walk {
         let back = open(self.playback.open_run(), self.playback.url_view());
         self.check_same(&Seen::of(&back), &shown, "leaving and coming back");
 
-        let saved = SavedRun { name: "Run".into(), ..SavedRun::of(link.clone(), self.playback.open_run().extras) };
+        let saved = SavedRun { name: "Run".into(), ..SavedRun::of(link.clone(), &self.playback.open_run().extras) };
         let stored = SavedRunList { runs: vec![saved], ..SavedRunList::default() }.text();
         let saved = SavedRunList::read(&stored).unwrap_or_else(|why| panic!("{why}\n{}", self.report())).runs.remove(0);
         let (scenario, route) = read_link(&saved.link);
         let reopened =
-            open(OpenRun::of_stored(scenario.clone(), saved.extras(), route.needs_program, true), route.view);
+            open(OpenRun::of_stored(scenario.clone(), saved.extras.extras(), route.needs_program, true), route.view);
         self.check_same(&Seen::of(&reopened), &shown, "the saved run");
 
         self.check_same(&route.needs_program, &shown.open.script.has_program, "the link says that it lacks a program");

@@ -1,4 +1,4 @@
-//! The other branches of a saved run.
+//! A branch in the stored form of a run's extras: see `stored_extras.rs`.
 
 use std::sync::Arc;
 
@@ -6,20 +6,18 @@ use raft_core::Time;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{MAX_LINK, Source, View};
 use raft_sim_engine::timeline::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
-use raft_sim_scenario::Scenario;
-use raft_sim_scenario::text;
-use raft_sim_scenario::text::Text;
-use raft_sim_traces::value::Value;
+use raft_sim_scenario::value::Value;
+use raft_sim_scenario::{Scenario, format, parse};
 
-use super::json::{read_string, write_string};
-use super::{clean, raw_json};
+use super::stored_extras::clean;
+use crate::state::raw_json::{self, read_string, write_string};
 use crate::state::run::supplied_texts::without_needless_list;
 
 /// The maximum number of bytes for a branch in the text form, without its link.
 const MAX_OVERHEAD: usize = 400;
 
 /// The maximum number of branches of a saved run. Undo can bring back more than the page lets a user make.
-const MAX_BRANCHES: usize = 2 * (MOST_NAMED_BRANCHES + MOST_UNNAMED_BRANCHES);
+pub(super) const MAX_BRANCHES: usize = 2 * (MOST_NAMED_BRANCHES + MOST_UNNAMED_BRANCHES);
 
 /// A branch: a run that continued differently.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -31,6 +29,8 @@ pub struct SavedBranch {
     /// Its link, at the latest time that was shown. The names and the look are in the link of its run, but each
     /// branch has its own line `supplied`.
     pub link: String,
+    /// Its text and its latest time, in place of a link that would be too long. Only an entry of the history has these.
+    pub unlinked: Option<(String, Time)>,
     /// Its fields that this version does not know, as JSON.
     pub other_fields: String,
 }
@@ -39,59 +39,82 @@ impl SavedBranch {
     /// Returns the saved form of a branch.
     pub fn of(branch: &Branch) -> SavedBranch {
         let view = View { at: Some(branch.end), ..View::default() };
-        SavedBranch {
-            name: clean(&branch.name),
-            from: branch.from.0,
-            link: share_link::encode(&without_needless_list(&branch.scenario).relabelled(&Scenario::default()), &view),
-            other_fields: String::new(),
+        let scenario = without_needless_list(&branch.scenario).relabelled(&Scenario::default());
+        let link = share_link::encode(&scenario, &view);
+
+        let saved = SavedBranch { name: clean(&branch.name), from: branch.from.0, ..SavedBranch::default() };
+        if link.len() > MAX_LINK {
+            SavedBranch { unlinked: Some((format(&scenario), branch.end)), ..saved }
+        } else {
+            SavedBranch { link, ..saved }
         }
     }
 
     /// Returns the branch; `None` if its link does not contain a run.
     pub fn branch(&self) -> Option<Branch> {
-        let link = share_link::decode(&self.link).ok()?;
-        let Source::Scenario(scenario, _) = link.source else { return None };
-
-        let end = link.view.at.unwrap_or_default();
+        let (scenario, end) = match &self.unlinked {
+            Some((text, end)) => (parse(text).ok()?.scenario, *end),
+            None => {
+                let link = share_link::decode(&self.link).ok()?;
+                let Source::Scenario(scenario, _) = link.source else { return None };
+                (Scenario::clone(&scenario), link.view.at.unwrap_or_default())
+            }
+        };
         Some(Branch { scenario: Arc::from(scenario), from: Time(self.from).min(end), end, name: self.name.clone() })
     }
 
     /// Returns true if it is the same run, however far it was shown, and has the other's name if that has one.
-    pub(super) fn has_content_of(&self, other: &SavedBranch) -> bool {
+    pub fn has_content_of(&self, other: &SavedBranch) -> bool {
         let is_same_run = self.link.split('&').next() == other.link.split('&').next();
         is_same_run && (other.name.is_empty() || self.name == other.name)
     }
 
     /// Adds its text form: JSON.
-    pub(crate) fn write(&self, out: &mut String) {
+    pub(super) fn write(&self, out: &mut String) {
         out.push_str("{\"name\": ");
         write_string(out, &self.name);
         out.push_str(", \"from\": ");
         out.push_str(&self.from.to_string());
-        out.push_str(", \"link\": ");
-        write_string(out, &self.link);
+        match &self.unlinked {
+            Some((text, end)) => {
+                out.extend([", \"end\": ", &end.0.to_string(), ", \"text\": "]);
+                write_string(out, text);
+            }
+            None => {
+                out.push_str(", \"link\": ");
+                write_string(out, &self.link);
+            }
+        }
         out.push_str(&self.other_fields);
         out.push('}');
     }
 
-    fn read(text: &str) -> Option<SavedBranch> {
+    /// Parses its text form, and does not check its link.
+    pub(super) fn read(text: &str) -> Option<SavedBranch> {
         let item = Value::read(text).ok()?;
-        let name = read_string(item.field("name")?)?;
-        let link = read_string(item.field("link")?)?;
-        let Value::Number(from) = item.field("from")? else { return None };
+        let string = |name| item.field(name).and_then(read_string);
+        let number =
+            |name| if let Value::Number(number) = item.field(name)? { u64::try_from(*number).ok() } else { None };
 
+        let (link, unlinked) = match string("link") {
+            Some(link) => (link.into(), None),
+            None => (String::new(), Some((string("text")?.into(), Time(number("end")?)))),
+        };
         let other_fields = raw_json::other_fields(text, &["name", "from", "link"]);
-        let saved =
-            SavedBranch { name: clean(name), from: u64::try_from(*from).ok()?, link: link.to_owned(), other_fields };
-        let contains_run = saved.branch().is_some();
-        contains_run.then_some(saved)
+        let other_fields = if unlinked.is_some() { String::new() } else { other_fields };
+        Some(SavedBranch { name: clean(string("name")?), from: number("from")?, link, unlinked, other_fields })
+    }
+
+    /// Returns true if it has a link that contains a run.
+    pub(super) fn has_valid_link(&self) -> bool {
+        self.unlinked.is_none() && self.branch().is_some()
     }
 }
 
 /// Returns the branches that are saved with a run. The oldest ones without a name are left out until all together are
 /// no longer than one link may be. One with a name stays, unless it is too long for a link of its own.
 pub fn fitting(link: &str, mut branches: Vec<SavedBranch>) -> Vec<SavedBranch> {
-    branches.retain(|branch| branch.branch().is_some());
+    branches.retain(SavedBranch::has_valid_link);
 
     let bytes =
         |branches: &[SavedBranch]| branches.iter().map(|branch| branch.link.len() + MAX_OVERHEAD).sum::<usize>();
@@ -102,34 +125,6 @@ pub fn fitting(link: &str, mut branches: Vec<SavedBranch>) -> Vec<SavedBranch> {
     }
     branches.truncate(MAX_BRANCHES);
     branches
-}
-
-/// Parses the branches of a run; an empty text has none. The error describes the mistake.
-pub(crate) fn read(list: &str) -> Result<Vec<SavedBranch>, Text> {
-    if !list.is_empty() && !list.starts_with('[') {
-        return Err("they are not a list".into());
-    }
-
-    let items = raw_json::items(list);
-    if items.len() > MAX_BRANCHES {
-        return Err("they are too many or too long".into());
-    }
-
-    let mut branches = Vec::new();
-    for (n, item) in (1u64..).zip(items) {
-        let Some(branch) = SavedBranch::read(item) else {
-            let link =
-                Value::read(item).ok().and_then(|item| Some(share_link::decode(read_string(item.field("link")?)?)));
-            return Err(match link {
-                Some(Err(error)) => {
-                    text!("the link of branch {n} cannot be opened: {why}", n, why = super::json::link_error(&error))
-                }
-                _ => text!("branch {n} needs a name, a time and the link of a run", n),
-            });
-        };
-        branches.push(branch);
-    }
-    Ok(branches)
 }
 
 #[cfg(test)]

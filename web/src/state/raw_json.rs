@@ -1,10 +1,10 @@
 //! The parts of a JSON text as they are written. A part that this version does not understand is written back from
 //! here, because a parsed [`Value`] has lost fractions and some characters.
 
-use raft_sim_traces::value::Value;
+use raft_sim_scenario::value::Value;
 
 /// Returns the items of a list.
-pub(super) fn items(list: &str) -> Vec<&str> {
+pub fn items(list: &str) -> Vec<&str> {
     let mut items = Vec::new();
     let mut rest = list.trim_start().get(1..).unwrap_or_default();
     while let Some((item, after)) = split_first(rest) {
@@ -15,13 +15,13 @@ pub(super) fn items(list: &str) -> Vec<&str> {
 }
 
 /// Returns the value of a field; an empty text if the object has none.
-pub(super) fn field<'a>(object: &'a str, name: &str) -> &'a str {
+pub fn field<'a>(object: &'a str, name: &str) -> &'a str {
     let found = fields(object).into_iter().find(|(key, _)| is_among(key, &[name]));
     found.map_or("", |(_, value)| value)
 }
 
 /// Returns the fields of an object whose names are not known, each after a comma.
-pub(super) fn other_fields(object: &str, known: &[&str]) -> String {
+pub fn other_fields(object: &str, known: &[&str]) -> String {
     let mut others = String::new();
     for (key, value) in fields(object) {
         if !is_among(key, known) {
@@ -46,4 +46,26 @@ fn split_first(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start_matches([' ', '\t', '\n', '\r', ',', ':']);
     let (_, rest) = Value::first(text).ok()?;
     Some(text.split_at(text.len() - rest.len()))
+}
+
+/// Appends a JSON string. Control characters other than line breaks become spaces.
+pub fn write_string(out: &mut String, text: &str) {
+    out.push('"');
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => out.extend(['\\', c]),
+            '\n' => out.push_str("\\n"),
+            c if c.is_control() => out.push(' '),
+            c => out.push(c),
+        }
+    }
+    out.push('"');
+}
+
+/// Returns the text of a string.
+pub fn read_string<'a>(value: &'a Value<'_>) -> Option<&'a str> {
+    match value {
+        Value::Text(text) => Some(text),
+        _ => None,
+    }
 }
