@@ -9,7 +9,6 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::left_place::{self, Exit, LeftPlace};
-use super::next_story::LastSection;
 use super::search_view::SearchField;
 use super::story_card_view::StoryCards;
 use super::trial_card_view::TrialCards;
