@@ -8,7 +8,7 @@ use crate::state::page::Page;
 use crate::state::page::tasks::{Hooks, Views};
 use crate::state::place::activity::Layout;
 use crate::state::place::history;
-use crate::state::playback::{Edit, Playback};
+use crate::state::playback::Playback;
 use crate::{course, exercise, saved, whiteboard};
 
 /// Creates the page, which has no place yet.
@@ -20,12 +20,6 @@ pub fn create(views: Views) -> Page {
 pub fn start(page: Page) {
     url::follow(page);
     scheduler::every_frame(move |elapsed_micros| run_frame(page, elapsed_micros));
-    // A link to a story of the library can open before the page has the library, which comes with the tools.
-    react(move || {
-        if TOOLS.track().is_some() {
-            untrack(|| page.apply(Edit::SupplyFromLibrary));
-        }
-    });
 
     if !page.is_embed {
         history::follow(page, title::title);

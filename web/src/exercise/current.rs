@@ -12,8 +12,7 @@ use crate::host;
 use crate::signal::*;
 use crate::state::learning::rule_step;
 use crate::state::page::Page;
-use crate::state::playback::Playback;
-use crate::state::run::open_run::OpenRun;
+use crate::state::playback::{Edit, Playback};
 use crate::state::sharing::shared_run::Shared;
 
 /// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.
@@ -72,9 +71,9 @@ pub fn start_over(page: Page) {
     // A new history entry lets the browser's Back button return to the attempt.
     page.enter(untrack(|| page.activity()));
     rule_work::type_rules(page, None);
-    let mut run = OpenRun::new(scenario.with_labels_of(&page.scenario()));
-    run.extras.role = page.read(|playback| playback.role().clone());
-    page.open_run(run, Time::ZERO, false);
+    page.apply_from_start(Edit::StartOver(Box::new(scenario)), Time::ZERO, false);
+    // The autosave keeps the attempt, until the user begins another one.
+    page.mark_unedited();
     page.change(Playback::show_readers_turn);
     host::focus_soon(if untrack(|| has_card(page)) { "play" } else { rule_step::FIELD });
 }

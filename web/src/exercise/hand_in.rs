@@ -6,8 +6,8 @@ use raft_sim_classroom::exercise::first_wrong_rule;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::Scenario;
 
-use super::rule_task::attempt_with;
 use super::{Attempt, Standing, text as texts};
+use crate::state::playback::attempt_behind;
 use crate::state::sharing::shared_run::Shared;
 
 /// An exercise of the library.
@@ -53,7 +53,7 @@ impl Attempt {
     /// Returns the attempt to hand in, if the run only shows how a wrong rule fails.
     fn shared_counterexample(&self) -> Option<Shared> {
         let exercise = self.start().filter(|exercise| exercise.goals.is_empty())?;
-        let run = attempt_with(exercise, &self.run.written_rules()).scenario;
+        let run = attempt_behind(&self.run, exercise);
         let reason = Attempt::of(&run)?.wrong_rule()?;
         Some(Shared::Counterexample(in_own_layout(run).into(), reason))
     }

@@ -12,7 +12,7 @@ use raft_sim_scenario::rule::{EditedRule, Rule, Type};
 use raft_sim_scenario::text::Text;
 
 use crate::state::learning::course::Nearly;
-use crate::state::run::open_run::{OpenRun, Role};
+use crate::state::playback::Edit;
 
 /// The reader's work on an exercise, beside what its run has.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -47,22 +47,16 @@ pub fn read_draft(rules: &[Rule], draft: &str) -> Result<Vec<EditedRule>, Text> 
     rules.iter().enumerate().map(|(position, rule)| read(*rule, line_of(draft, position))).collect()
 }
 
-/// Returns the attempt at an exercise with these rules.
-pub fn attempt_with(exercise: &Scenario, written: &[EditedRule]) -> OpenRun {
-    of_student(exercise, exercise.clone().with_rules(written).into_attempt_at(exercise))
+/// Returns the edit that shows the attempt at an exercise with these rules.
+pub fn attempt_with(exercise: &Scenario, written: &[EditedRule]) -> Edit {
+    Edit::Attempt { exercise: Arc::new(exercise.clone()), run: Box::new(exercise.clone().with_rules(written)) }
 }
 
-/// Returns a run in which one of these rules fails, as a counterexample for an exercise.
-pub fn counterexample(exercise: &Scenario, written: &[EditedRule], run: Scenario) -> OpenRun {
+/// Returns the edit that shows a run in which one of these rules fails, as a counterexample for an exercise.
+pub fn counterexample(exercise: &Scenario, written: &[EditedRule], run: Scenario) -> Edit {
     let (title, rules_to_write) = (exercise.title.clone(), exercise.rules_to_write.clone());
-    of_student(exercise, Scenario { title, rules_to_write, ..run }.with_rules(written).into_attempt_at(exercise))
-}
-
-fn of_student(exercise: &Scenario, mut run: Scenario) -> OpenRun {
-    run.hide_outdated_texts();
-    let mut run = OpenRun::new(run);
-    run.extras.role = Role::Student(Arc::new(exercise.clone()));
-    run
+    let run = Scenario { title, rules_to_write, ..run }.with_rules(written);
+    Edit::Attempt { exercise: Arc::new(exercise.clone()), run: Box::new(run) }
 }
 
 /// Returns the runs of a question in alphabetical order, so that the order does not reveal the answer.

@@ -24,7 +24,6 @@ use crate::state::learning::rule_step::FIELD;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::Edit;
-use crate::state::run::open_run::OpenRun;
 
 /// The button that shares a right rule.
 pub(super) const SHARE: &str = "rule-share";
@@ -247,7 +246,7 @@ pub(super) fn still_current(page: Page) -> impl Fn() -> bool {
 
 /// Shows that the rules are right, or a run in which one of them fails.
 pub(super) fn check(page: Page, written: Vec<EditedRule>) {
-    let Some(exercise) = exercise(page) else { return };
+    let Some(exercise) = exercise(page) else { return announce(page, texts::LACKS_EXERCISE.into()) };
     let wrong = first_wrong_rule(&written).map(|(rule, difference)| (rule.clone(), difference));
 
     // The run has the reader's steps towards a condition, so it stays.
@@ -293,8 +292,8 @@ fn announce(page: Page, says: Text) {
     });
 }
 
-/// Opens a run of the exercise at the time `at`, and moves the focus. The run plays if `at` is 0.
-pub(super) fn show(page: Page, run: OpenRun, at: Time, focus: &'static str) {
-    page.open_run(run, at, at == Time::ZERO);
+/// Shows a run of the exercise at the time `at`, and moves the focus. The run plays if `at` is 0.
+pub(super) fn show(page: Page, attempt: Edit, at: Time, focus: &'static str) {
+    page.apply_from_start(attempt, at, at == Time::ZERO);
     host::focus_soon(focus);
 }

@@ -1,7 +1,5 @@
 //! The story that follows another one in a list of the library.
 
-use std::cell::Cell;
-
 use raft_library::stories::{self, Story, Topic};
 
 use super::{FIRST_STORIES, Section};

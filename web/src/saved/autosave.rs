@@ -5,14 +5,13 @@
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::value::Value;
-use raft_sim_scenario::{format, parse};
 
 use crate::host::storage::{self, Refusal};
 use crate::signal::*;
 use crate::state::learning::chapter_link;
 use crate::state::page::Page;
 use crate::state::raw_json;
-use crate::state::run::open_run::{Extras, Role, Servers};
+use crate::state::run::open_run::{Extras, Servers};
 use crate::state::run::stored_extras::StoredExtras;
 
 const LAST_KEY: &str = "last";

@@ -22,14 +22,13 @@
 
 use core::fmt;
 
-use raft_sim_engine::share_link::{self, LinkError};
+use raft_sim_engine::share_link::{self};
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
 use super::{CheckedRuns, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList};
 use crate::state::learning::progress::Done;
 use crate::state::raw_json::{self, read_string, write_string};
-use crate::state::run::stored_branch;
 use crate::state::run::stored_extras::{self, LONGEST_NAME, StoredExtras, clean, link_error};
 
 /// The end of the year 9999, in milliseconds since 1970. No real clock is past it.

@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use super::autosave::fragment;
 use super::backup::Values;
 use super::store::{self, change_list, load_list, recover};
-use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, text as texts};
+use super::{CheckedRuns, Full, SavedRun, SavedRunList, text as texts};
 use crate::host::storage::{self, Refusal};
 use crate::host::{self, scheduler};
 use crate::signal::{SetIfNew as _, *};

@@ -70,6 +70,7 @@ use auto_pace::AutoPace;
 use drive::Drive;
 use edit::GuardedTimeline;
 pub use edit::{Applied, BranchEdit, Cause, Edit, Travel, TypedCaptions, UndoHistory, for_program};
+pub use exercise::attempt_behind;
 use following::Following;
 use halts::Halts;
 use load::Speedometer;

@@ -3,7 +3,10 @@
 mod tab;
 mod seen;
 
+mod walk;
 mod reloads;
+mod rule_exercises;
+mod undo;
 
 pub use self::seen::Seen;
 pub use self::tab::Tab;

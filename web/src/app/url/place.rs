@@ -13,7 +13,9 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
 
 use super::refusal::Refusal;
-use super::request::{Download, Kept, Obstacle, Request, require_chunk, require_scenario, require_trial};
+use super::request::{
+    Download, Kept, Obstacle, Request, require_chunk, require_scenario, require_supplied_texts, require_trial,
+};
 use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::library::{Section, left_place};
@@ -101,6 +103,9 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     if let Some(text) = request.file.as_ref().or(linked_text)
         && (is_level(text) || is_lesson(text))
     {
+        if let Ok(document) = Document::parse(text) {
+            require_supplied_texts(page, &document.first_run().scenario)?;
+        }
         let open = if is_level(text) { require_chunk(&GAME)?.open } else { require_chunk(&COURSE)?.open };
         return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
     }

@@ -3,6 +3,7 @@
 use raft_library::trials::Trial;
 use raft_sim_engine::share_link::LinkError;
 use raft_sim_engine::share_link::route::Route;
+use raft_sim_scenario::Scenario;
 
 use super::refusal::Refusal;
 use crate::app::chunks::TOOLS;
@@ -10,6 +11,7 @@ use crate::host::loading::{Chunk, Lazy};
 use crate::state::page::Page;
 use crate::state::place::opening::{Arrival, RequestId};
 use crate::state::run::open_run::{Extras, OpenRun};
+use crate::state::run::supplied_texts::needed_story;
 use crate::state::scenarios::{self, Shipped};
 
 /// A route on its way to the screen.
@@ -70,4 +72,9 @@ pub(super) fn require_trial(name: &str) -> Result<&'static Trial, Obstacle> {
 pub(super) fn require_scenario(page: Page, name: &str) -> Result<Shipped, Obstacle> {
     let name = scenarios::name(name).ok_or_else(|| LinkError::Demo(name.into()))?;
     page.shipped(name).ok_or(Obstacle::Needs(Download::Scenario(name)))
+}
+
+/// Asks for the story of the library that has supplied the texts of a run, if there is one.
+pub(super) fn require_supplied_texts(page: Page, run: &Scenario) -> Result<(), Obstacle> {
+    needed_story(run).map_or(Ok(()), |name| require_scenario(page, name).map(drop))
 }

@@ -17,7 +17,7 @@ use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::refusal::Refusal;
-use super::request::{Kept, Obstacle, require_chunk, require_scenario, require_trial};
+use super::request::{Kept, Obstacle, require_chunk, require_scenario, require_supplied_texts, require_trial};
 use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::signal::*;
@@ -52,6 +52,11 @@ pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, kept: Opti
 
     let opens_viewer = opens_viewer(page, &route, &adapted);
     let whole = with_extras(page, &route, adapted, kept)?;
+    let other_branches = whole.extras.branches.iter().map(|branch| &branch.scenario);
+    for branch in [&whole.scenario].into_iter().chain(other_branches) {
+        require_supplied_texts(page, branch)?;
+    }
+
     if opens_viewer {
         show_story(page, route, whole)?;
     } else {

@@ -97,7 +97,7 @@ fn each_spelling_of_the_papers_rule_solves_a_teachers_exercise_and_no_wrong_rule
             let written = vec![answer];
             // The card of the exercise, or the Rules tab.
             let playback = if chance.once_in(2) {
-                Playback::open(attempt_with(&file, &written))
+                edited(&file, attempt_with(&file, &written))
             } else {
                 with_rules_tab(&file, written.clone())
             };
@@ -108,6 +108,12 @@ fn each_spelling_of_the_papers_rule_solves_a_teachers_exercise_and_no_wrong_rule
         assert_eq!(verdicts(&file, &with_rules_tab(&file, Vec::new())), ["solved"; 3], "{}", rule.name());
     }
     assert_eq!(bugs_tried, Bug::all().filter(|bug| bug.row().as_rule().is_some()).count());
+}
+
+fn edited(exercise: &Scenario, edit: Edit) -> Playback {
+    let mut playback = Playback::new(exercise.clone());
+    playback.edit(edit);
+    playback
 }
 
 fn majority(expression: &str) -> EditedRule {
@@ -125,7 +131,7 @@ fn recalled(playback: &Playback) -> Attempt {
 fn a_counterexample_is_no_exercise_and_hands_in_the_exercise_with_its_rule() {
     let file = homework(&majority("voters / 2"));
     let other = read("raft 1\nservers 6\nat 0ms timeout S2\nat 1ms timeout S3");
-    let playback = Playback::open(counterexample(&file, &[majority("3")], other));
+    let playback = edited(&file, counterexample(&file, &[majority("3")], other));
     assert_eq!(*playback.exercise(), file);
     assert!(attempt(&playback).start().is_none(), "its link alone is no exercise");
 
@@ -158,7 +164,7 @@ fn an_exercise_can_ask_for_several_rules_and_give_none() {
     for (draft, expected) in [("voters / 2 + 1\ntrue", "not-reached"), ("voters / 2 + 1\ncandidate >= voter", "solved")]
     {
         let written = read_draft(&file.rules_to_write, draft).expect("two rules");
-        let playback = Playback::open(attempt_with(&file, &written));
+        let playback = edited(&file, attempt_with(&file, &written));
         assert_eq!(verdicts(&file, &playback), [expected; 3]);
 
         let start = Arc::new(recalled(&playback).start().expect("a start").clone());

@@ -9,6 +9,7 @@ use std::cell::{Cell, RefCell};
 
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_scenario::format;
 
 use super::entry_state::{self, EntryId, EntryState};
 use super::opening::{self, Arrival};
@@ -19,7 +20,7 @@ use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::Playback;
-use crate::state::run::open_run::{Extras, OpenRun};
+use crate::state::run::open_run::OpenRun;
 
 /// The milliseconds of quiet after which a series of changes is written. Browsers limit the rate of these writes.
 const QUIET_MILLIS: u64 = 350;
@@ -288,7 +289,11 @@ fn write(page: Page, route: Route, mode: WriteMode) {
 
 /// Returns the fragment and the state of an entry for a route.
 fn contents(page: Page, id: EntryId, route: &Route) -> (String, String) {
-    let (fragment, text) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(host::url_without_fragment().len()));
+    let max_bytes = MAX_LINK.saturating_sub(host::url_without_fragment().len());
+    let (fragment, text) = match screen_route::stand_in(page, route) {
+        Some(stand_in) => (fit_into_url(stand_in, max_bytes).0, format(&page.read(Playback::linked_scenario))),
+        None => fit_into_url(route.clone(), max_bytes),
+    };
     (fragment, entry_state::of(page, id, &text))
 }
 
@@ -308,7 +313,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
     }
 
     let text = match &route.place {
-        Place::Scenario(run) => raft_sim_scenario::format(run),
+        Place::Scenario(run) => format(run),
         Place::Text(text) => text.clone(),
         _ => return (fragment, String::new()),
     };

@@ -104,6 +104,14 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     route
 }
 
+/// Returns the route that the URL shows in place of that of the screen, if another tab could not go on from there.
+pub(super) fn stand_in(page: Page, route: &Route) -> Option<Route> {
+    // The name of a library's exercise is a part of the route.
+    let has_own_run = matches!(route.place, Place::Scenario(_) | Place::Text(_)) && route.library_scenario.is_none();
+    let attempt = if has_own_run { page.read(Playback::attempt_behind_counterexample) } else { None };
+    Some(Route { place: Place::Scenario(attempt?), ..route.clone() })
+}
+
 /// Returns a route with only the run, and its present stop or moment.
 fn route_of_run(model: &Model, run: &Arc<Scenario>, overlay: Option<&Overlay>, occasion: Occasion) -> Route {
     let playback = &model.playback;

@@ -57,6 +57,10 @@ pub enum Edit {
     Rules { bugs: Vec<Bug>, rules: Vec<EditedRule> },
     /// Like `Replace`, but stays at the start. `Page::enter_variant` uses it for a version that gets its own place.
     Variant(Box<Scenario>),
+    /// Shows another run from its start as the user's attempt at an exercise, such as one in which their rule fails.
+    Attempt { exercise: Arc<Scenario>, run: Box<Scenario> },
+    /// Returns to the start of this exercise, without the user's steps and rules.
+    StartOver(Box<Scenario>),
 
     /// Gives the run another title.
     Title(String),
@@ -73,8 +77,6 @@ pub enum Edit {
     /// Shows the story of an editor at the editor's moment.
     Story(Arc<Scenario>, Cursor),
 
-    /// Lists the library's texts as supplied, if the page lacked the library when the run opened.
-    SupplyFromLibrary,
     /// Lists all texts as supplied, as those of a chapter are.
     SupplyAll,
     /// Removes the label `show`, because the reader experiments with the run.
@@ -142,11 +144,12 @@ impl Edit {
         let (cause, undo) = match self {
             Edit::Act(_) | Edit::LetFlow | Edit::Wait(_) | Edit::AddStop(_) => (Cause::Action, UndoStep::Own),
             Edit::Replace(_) | Edit::Type(_) | Edit::Rules { .. } | Edit::Variant(_) => (Cause::Change, UndoStep::Own),
+            Edit::Attempt { .. } => (Cause::Change, UndoStep::Own),
             Edit::Title(_) | Edit::Caption(..) | Edit::TypedCaptions(_) => (Cause::Change, UndoStep::Own),
             // A second start of the program leaves nothing to return to.
             Edit::UseProgram if playback.has_live_program() => (Cause::Change, UndoStep::None),
             Edit::UseProgram => (Cause::Change, UndoStep::Own),
-            Edit::TakeBranch(_) => (Cause::Return, UndoStep::Own),
+            Edit::TakeBranch(_) | Edit::StartOver(_) => (Cause::Return, UndoStep::Own),
             // Their fields save while the user types.
             Edit::CaptionHere(_) | Edit::Answer { .. } => (Cause::Action, UndoStep::Typing),
             // The way back is the link to the story's stop.
@@ -156,7 +159,7 @@ impl Edit {
             Edit::Travel(_) => (Cause::Return, UndoStep::None),
             // Names outlast Undo, and a deleted branch has a button that restores it.
             Edit::Branch(_) => (Cause::Page, UndoStep::None),
-            Edit::SupplyFromLibrary | Edit::SupplyAll | Edit::ShowEverything => (Cause::Page, UndoStep::None),
+            Edit::SupplyAll | Edit::ShowEverything => (Cause::Page, UndoStep::None),
             Edit::DefaultToProgram | Edit::Answers(_) | Edit::NewProgram(_) => (Cause::Page, UndoStep::None),
         };
         // Redo makes a change once more.
@@ -204,6 +207,8 @@ impl Playback {
             Edit::Type(scenario) => self.replace_by_typed(*scenario),
             Edit::Rules { bugs, rules } => self.change_rules(bugs, rules),
             Edit::Variant(scenario) => self.begin_variant(*scenario),
+            Edit::Attempt { exercise, run } => self.show_attempt(exercise, *run),
+            Edit::StartOver(exercise) => self.show_from_start(exercise.with_labels_of(self.scenario())),
             Edit::Title(title) => self.receive(Scenario { title, ..Scenario::clone(self.scenario()) }),
             Edit::AddStop(typed) => self.add_stop(&typed)?,
             Edit::CaptionHere(typed) => self.set_caption_here(&typed)?,
@@ -211,7 +216,6 @@ impl Playback {
             Edit::TypedCaptions(typed) => self.keep_typed_captions(typed)?,
             Edit::Answer { text, is_final } => self.write_answer(&text, is_final),
             Edit::Story(story, cursor) => self.show_story(&story, cursor),
-            Edit::SupplyFromLibrary => self.supply_from_library(),
             Edit::SupplyAll => self.receive(Scenario::clone(self.scenario()).supplied_from(0)),
             Edit::ShowEverything => {
                 let labels = self.scenario().labels.showing(None);

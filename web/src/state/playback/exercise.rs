@@ -3,6 +3,7 @@
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_scenario::{Action, Scenario, Step};
+use std::sync::Arc;
 
 use super::Playback;
 
@@ -56,4 +57,18 @@ impl Playback {
         let is_given = !self.scenario().goals.is_empty() && step < self.scenario().given_steps();
         (!is_given).then_some((step, caption))
     }
+
+    /// Returns the attempt to hand in, if the run only shows how the student's rule fails. That run lacks the exercise.
+    pub fn attempt_behind_counterexample(&self) -> Option<Arc<Scenario>> {
+        let exercise = self.role().exercise().filter(|exercise| exercise.goals.is_empty())?;
+        let run = self.scenario();
+        (run.is_attempt() && !run.is_intact()).then(|| attempt_behind(run, exercise))
+    }
+}
+
+/// Returns an exercise with the rules that a counterexample has.
+pub fn attempt_behind(counterexample: &Scenario, exercise: &Scenario) -> Arc<Scenario> {
+    let mut attempt = exercise.clone().with_rules(&counterexample.written_rules()).into_attempt_at(exercise);
+    attempt.hide_outdated_texts();
+    Arc::new(attempt)
 }

@@ -251,9 +251,14 @@ impl Reader {
         self.has_arrived() && self.is_outlined() && self.position + 1 == self.outline.stations.len()
     }
 
-    /// Returns true at a question that the user has neither answered nor skipped, and on the way to it.
+    /// Returns true at a question that waits for its answer, and on the way to it. One that the user has skipped waits
+    /// again when they return to it.
     pub fn has_open_question(&self) -> bool {
-        self.position > self.passed && self.stop().is_some_and(|stop| stop.question.is_some())
+        let Some(quiz) = self.stop().and_then(|stop| stop.question.as_ref()) else { return false };
+        // `answered` lacks the written answers.
+        let can_be_skipped = !self.is_inline && !matches!(quiz.answers, Answers::Text(_));
+        let is_answered = self.answered.iter().any(|(position, _)| *position == self.position);
+        self.position > self.passed || (can_be_skipped && !is_answered)
     }
 
     pub(super) fn position(&self) -> usize {

@@ -4,12 +4,13 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::{first_run, undo};
 use crate::signal::*;
-use crate::state::page::{Model, Page, Topic};
+use crate::state::page::{Page, Topic};
 use crate::state::place::activity::{Layout, RunKind};
 use crate::state::playback::{Applied, Cause, Edit};
 use crate::text::common;
@@ -38,13 +39,9 @@ impl Page {
         }
 
         let cause = self.read(|playback| edit.cause(playback));
-        let is_supply = matches!(edit, Edit::SupplyFromLibrary);
         let is_travel = matches!(edit, Edit::Travel(_));
         let before = self.scenario();
         let result = self.update(|model| model.playback.apply(edit));
-        if is_supply {
-            self.update(|model| model.keep_origin(&before));
-        }
 
         // The selected server or message can be missing in the other version.
         if is_travel || (cause == Cause::Change && !has_same_participants(&before, &self.scenario())) {
@@ -59,6 +56,13 @@ impl Page {
         self.refresh();
         self.notify_branches();
         result.map(|_| ())
+    }
+
+    /// Makes an edit that puts another run at its start, and takes that run to a time.
+    pub fn apply_from_start(&self, edit: Edit, at: Time, playing: bool) {
+        self.reset_selections();
+        self.apply(edit);
+        self.show_new_run(at, playing);
     }
 
     fn follow_users_edit(&self, before: &Arc<Scenario>, cause: Cause, applied: Applied) {
@@ -112,18 +116,6 @@ impl Page {
 
     pub(super) fn notify_branches(&self) {
         self.state::<BranchChanges>().0.notify();
-    }
-}
-
-impl Model {
-    /// Lets the run still count as the one that its link has opened, although it has got its line `supplied`.
-    fn keep_origin(&mut self, before: &Arc<Scenario>) {
-        let origin = self.origin.as_mut().map(|origin| &mut origin.scenario);
-        for scenario in [origin, self.unedited.as_mut()].into_iter().flatten() {
-            if Arc::ptr_eq(scenario, before) {
-                scenario.clone_from(self.playback.scenario());
-            }
-        }
     }
 }
 

@@ -35,8 +35,13 @@ pub fn without_needless_list(run: &Arc<Scenario>) -> Arc<Scenario> {
     if with_list(unlisted.clone()) == **run { Arc::new(unlisted) } else { run.clone() }
 }
 
-/// Returns the story of the library that has the title of a run. The page has its text if the story was opened by its
-/// name, or once the tools have loaded, without which nobody changes a rule or a setting.
+/// Returns the name of the story whose text [`with_list`] needs for a run. A link waits for that text before it opens.
+pub fn needed_story(run: &Scenario) -> Option<&'static str> {
+    let has_texts = || run.actions().any(|action| action.revealed().is_remark());
+    if run.labels.supplied.is_empty() && has_texts() { name_by_title(run) } else { None }
+}
+
+/// Returns the story of the library that has the title of a run.
 fn story_with_title_of(run: &Scenario) -> Option<Scenario> {
     let name = name_by_title(run)?;
     Some(parse(&loaded_text(name)?).ok()?.scenario)

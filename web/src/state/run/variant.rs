@@ -47,9 +47,7 @@ impl Page {
     /// Opens a variant of the run at a time.
     pub fn enter_variant(self, scenario: Scenario, at: Time, playing: bool) {
         self.enter(self.activity.with_untracked(Activity::with_new_run));
-        self.reset_selections();
-        self.apply(Edit::Variant(Box::new(scenario)));
-        self.show_new_run(at, playing);
+        self.apply_from_start(Edit::Variant(Box::new(scenario)), at, playing);
     }
 
     /// Opens one of [`Page::scenario_for_seeds`] with another seed: paused at a time, or else playing from its start.

@@ -36,7 +36,10 @@ impl Playback {
                     ));
                 }
             }
-            BranchEdit::Delete(index) => _ = self.timeline.inner.drop_branch(index),
+            BranchEdit::Delete(index) => {
+                let deleted = self.timeline.inner.drop_branch(index);
+                self.undo.deleted.extend(deleted.map(|branch| branch.scenario));
+            }
             BranchEdit::Restore(index, branch) => {
                 // The servers can have changed since.
                 let scenario = Arc::new(self.as_played(Arc::unwrap_or_clone(branch.scenario)));

@@ -59,13 +59,19 @@ impl Playback {
         }
         let is_users = matches!(cause, Cause::Action | Cause::Change | Cause::Editor);
         if is_users && *self.role() != Role::Author && begins_attempt(previous, &repaired, cause) {
-            repaired = repaired.into_attempt_at(previous);
-            self.timeline.role = Role::Student(previous.clone());
+            repaired = self.begin_attempt(previous.clone(), repaired);
         }
 
         if repaired != **self.scenario() {
             self.adopt_at_present_moment(repaired);
         }
+    }
+
+    /// Makes the user a student of an exercise. Returns a run with the line `given`, which names that exercise.
+    pub(super) fn begin_attempt(&mut self, exercise: Arc<Scenario>, run: Scenario) -> Scenario {
+        let attempt = run.into_attempt_at(&exercise);
+        self.timeline.role = Role::Student(exercise);
+        attempt
     }
 
     fn adopt_at_present_moment(&mut self, repaired: Scenario) {

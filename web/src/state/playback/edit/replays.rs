@@ -101,8 +101,17 @@ impl Playback {
 
     pub(super) fn begin_variant(&mut self, scenario: Scenario) {
         let variant = self.with_fitting_choices(scenario).with_look_of(self.scenario());
+        self.show_from_start(variant);
+    }
+
+    pub(super) fn show_attempt(&mut self, exercise: Arc<Scenario>, run: Scenario) {
+        let attempt = self.begin_attempt(exercise, run);
+        self.show_from_start(attempt);
+    }
+
+    pub(super) fn show_from_start(&mut self, scenario: Scenario) {
         self.stand_still();
-        self.restart_with(variant);
+        self.restart_with(scenario);
         self.show_start();
     }
 
@@ -160,10 +169,5 @@ impl Playback {
         self.stand_still();
         self.start_seek(seek);
         self.keep_end(end);
-    }
-
-    pub(super) fn supply_from_library(&mut self) {
-        self.map_branches(&with_list);
-        self.receive(with_list(Arc::unwrap_or_clone(self.scenario().clone())));
     }
 }

@@ -56,6 +56,8 @@ pub struct Checkpoint {
 pub struct UndoHistory {
     earlier: Vec<Checkpoint>,
     undone: Vec<Checkpoint>,
+    /// The branches that the user has deleted. The checkpoints still have them.
+    pub(super) deleted: Vec<Arc<Scenario>>,
     /// The time at which the user is typing, if the latest step is [`UndoStep::Typing`].
     typing_at: Option<Time>,
     /// True while further edits belong to the latest step, as those of one click do.
@@ -155,8 +157,8 @@ impl Playback {
         self.return_to(Seek::Return(cursor, OnReturn::Show(halt)), end);
     }
 
-    /// Returns the name and the branches of a checkpoint. Naming is no step of the history, so each branch that still
-    /// exists keeps its present name, and one with a name stays even if it began after the checkpoint.
+    /// Returns the name and the branches of a checkpoint. Naming and deleting are no steps of the history: a deleted
+    /// branch stays away, each other one keeps its present name, and a named or restored one stays even if it is newer.
     fn branches_to_restore(&self, checkpoint: &Checkpoint) -> (String, Vec<Branch>) {
         let OpenRun { scenario, extras } = &checkpoint.run;
         let mut unmatched = self.branches().to_vec();
@@ -166,6 +168,7 @@ impl Playback {
         };
 
         let mut branches = extras.branches.clone();
+        branches.retain(|branch| !self.is_deleted(&branch.scenario));
         let mut place_of_open = None;
         for (index, branch) in branches.iter_mut().enumerate() {
             match take_name(&branch.scenario) {
@@ -190,11 +193,19 @@ impl Playback {
             }
         };
 
-        for named in unmatched.into_iter().filter(|branch| !branch.name.is_empty()) {
+        let is_restored = |branch: &Branch| self.undo.deleted.iter().any(|run| is_same_branch(run, &branch.scenario));
+        for named in unmatched.into_iter().filter(|branch| !branch.name.is_empty() || is_restored(branch)) {
             let scenario = as_played_by(extras.servers, Scenario::clone(&named.scenario), None).into();
             branches.push(Branch { scenario, ..named });
         }
         (name, branches)
+    }
+
+    /// Returns true if the user has deleted a branch, and has neither restored it nor made it again.
+    fn is_deleted(&self, branch: &Scenario) -> bool {
+        let is_this = |run: &Arc<Scenario>| is_same_branch(run, branch);
+        let mut present = self.branches().iter().map(|other| &other.scenario).chain([self.scenario()]);
+        self.undo.deleted.iter().any(is_this) && !present.any(is_this)
     }
 }
 

@@ -1,0 +1,274 @@
+//! Makes the moves of a walk, and checks the laws after each one. The first line of an error names its law.
+
+use std::collections::BTreeMap;
+use std::fmt::Debug;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use raft_sim_engine::share_link::route::Place;
+
+use super::moves::{FILE, Move, Start};
+use crate::app::tests::seen::Script;
+use crate::app::tests::{Seen, Tab};
+use crate::exercise::current;
+use crate::host;
+use crate::host::loading::{self, Chunk, Purpose};
+use crate::host::memory::{Browser, Downloads, Room};
+use crate::signal::*;
+use crate::state::page::{Model, Page};
+use crate::state::place::activity::Layout;
+use crate::state::place::opening;
+use crate::state::sharing::shared_run::Shared;
+
+type Outcome = Result<(), String>;
+
+/// A user with one or two tabs.
+pub struct Walker {
+    browser: Rc<Browser>,
+    /// The first one is in front.
+    tabs: Vec<WalkedTab>,
+}
+
+struct WalkedTab {
+    tab: Tab,
+    /// The screen that the user has left at each entry of the history.
+    left: BTreeMap<usize, Shown>,
+    /// The URL and the screen for which a reload and a fresh page were tried last.
+    tried: Option<(String, Seen)>,
+}
+
+/// A screen, and the parts of it that the page promises to bring back.
+#[derive(Clone)]
+struct Shown {
+    seen: Seen,
+    /// False while the run moves, and for a link that the page has not written: it starts to play when it opens.
+    has_moment: bool,
+    /// True for an error in place of the URL's content.
+    is_refused: bool,
+    /// True if the page was on the way to another place, or to another moment.
+    is_between: bool,
+}
+
+impl Shown {
+    fn of(tab: &Tab) -> Shown {
+        tab.read(|page| {
+            let is_on_way = page.is_between_stops.get() || page.bookmark.with_some(|mark| !mark.has_arrived);
+            // Without a storage, the page can keep only what its URL has.
+            let has_only_url = tab.browser().room.get() == Room::Forbidden;
+            let is_url_behind = host::marked("data-url-behind").is_some();
+            let plays_from_link = page.playing.get() && (has_only_url || host::entry_state().is_none());
+            Shown {
+                seen: Seen::of(page),
+                has_moment: !is_on_way && !plays_from_link && !page.with(|model| model.is_untouched),
+                is_refused: host::fragment().contains("no-such"),
+                is_between: opening::is_underway(page)
+                    || page.with(Model::is_seeking)
+                    || (has_only_url && is_url_behind),
+            }
+        })
+    }
+
+    /// Compares it with the screen of a tab that should have brought it back.
+    fn expect_in(&self, tab: &Tab, law: &str) -> Outcome {
+        if self.is_refused || self.is_between {
+            return Ok(());
+        }
+
+        tab.until("the moment", |page| !page.with(Model::is_seeking));
+        self.compare(tab.seen(), law).map_err(|error| format!("{error}\n  at {:.200}", tab.fragment()))
+    }
+
+    fn compare(&self, seen: Seen, law: &str) -> Outcome {
+        expect_same(&format!("{law}: the place"), &self.seen.place, &seen.place)?;
+        expect_same(&format!("{law}: the run"), &self.seen.run, &seen.run)?;
+        if !self.has_moment {
+            return Ok(());
+        }
+
+        // The answer to a question of the viewer is not stored.
+        let mut moment = seen.moment;
+        if let Some((left, moment)) = self.seen.moment.as_ref().zip(moment.as_mut()) {
+            moment.shows_answer = left.shows_answer.and(moment.shows_answer);
+        }
+        expect_same(&format!("{law}: the moment"), &self.seen.moment, &moment)
+    }
+}
+
+/// Fails with the lines in which two values differ.
+fn expect_same<T: PartialEq + Debug>(law: &str, expected: &T, found: &T) -> Outcome {
+    if expected == found {
+        return Ok(());
+    }
+
+    let [expected, found] = [expected, found].map(|value| format!("{value:#?}").replace("\\n", "\n"));
+    let only_in = |text: &str, other: &str| {
+        let lines = text.lines().filter(|line| other.lines().all(|known| known != *line));
+        lines.map(|line| line.trim().chars().take(160).collect()).take(8).collect::<Vec<String>>().join(" | ")
+    };
+    Err(format!("{law}\n  expected: {}\n  found:    {}", only_in(&expected, &found), only_in(&found, &expected)))
+}
+
+impl Walker {
+    pub fn begin(start: &Start) -> Result<Walker, String> {
+        let browser = fresh_browser();
+        browser.downloads.set(start.downloads);
+        browser.room.set(start.room);
+        if start.is_phone {
+            browser.size.set((375.0, 667.0));
+        }
+
+        let tab = Tab::open_in(&browser, &start.link.fragment());
+        let mut walker = Walker { browser, tabs: vec![WalkedTab::of(tab)] };
+        walker.tabs[0].check_screen()?;
+        Ok(walker)
+    }
+
+    pub fn make(&mut self, next: &Move) -> Outcome {
+        match next {
+            Move::SwitchTab => self.switch_tab(),
+            Move::SetRoom(room) => self.set_room(*room),
+            _ => self.tabs[0].make(next)?,
+        }
+        self.tabs[0].check_screen()
+    }
+
+    fn switch_tab(&mut self) {
+        if self.tabs.len() == 1 {
+            self.tabs.push(WalkedTab::of(Tab::open_in(&self.browser, &self.tabs[0].tab.fragment())));
+        }
+        self.tabs.swap(0, 1);
+        // It handles the events that have waited for it.
+        self.tabs[0].tab.act(|_| ());
+    }
+
+    fn set_room(&mut self, room: Room) {
+        // A browser that forbids the storage does so for the whole visit.
+        if self.browser.room.get() != Room::Forbidden {
+            self.browser.room.set(room);
+        }
+    }
+}
+
+fn fresh_browser() -> Rc<Browser> {
+    let browser = Browser::new();
+    browser.files.borrow_mut().insert(FILE.0.into(), FILE.1.into());
+    browser
+}
+
+impl WalkedTab {
+    fn of(tab: Tab) -> WalkedTab {
+        WalkedTab { tab, left: BTreeMap::new(), tried: None }
+    }
+
+    fn make(&mut self, next: &Move) -> Outcome {
+        let tab = &self.tab;
+        let (entry, _) = tab.position();
+        let before = Shown::of(tab);
+
+        match next {
+            Move::Key(key) => _ = tab.press(key),
+            Move::Click(control) => control.click(tab),
+            Move::Follow(link) => follow(tab, &link.fragment()),
+            Move::FollowOwnUrl => follow(tab, &tab.fragment()),
+            Move::Type(link) => tab.navigate(&link.fragment()),
+            Move::Back => _ = tab.back(),
+            Move::Forward => _ = tab.forward(),
+            Move::Reload => tab.reload(),
+            Move::Wait(millis) => tab.pass(*millis),
+            Move::SetDownloads(downloads) => tab.act(|_| tab.browser().downloads.set(*downloads)),
+            Move::Deliver => _ = tab.deliver_download(),
+            Move::FailDownloads => tab.fail_downloads(),
+            Move::ToolsArrive => return let_tools_arrive(tab),
+            Move::SwitchTab | Move::SetRoom(_) => unreachable!("the walker makes these"),
+        }
+
+        let (new_entry, _) = tab.position();
+        if new_entry == entry {
+            return Ok(());
+        }
+        // A move can take time before it leaves its place, or pass through another one.
+        let is_single_step = new_entry.abs_diff(entry) == 1;
+        let is_at_once =
+            matches!(next, Move::Follow(_) | Move::FollowOwnUrl | Move::Type(_) | Move::Back | Move::Forward);
+        self.left.insert(entry, Shown { has_moment: before.has_moment && is_at_once, ..before });
+
+        if !matches!(next, Move::Back | Move::Forward) || !is_single_step {
+            self.left.retain(|index, _| *index <= entry.min(new_entry));
+            return Ok(());
+        }
+        match self.left.get(&new_entry) {
+            Some(left) if !tab.is_downloading() => left.expect_in(tab, "Back and Forward return to what was left"),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_screen(&mut self) -> Outcome {
+        let tab = &self.tab;
+        if tab.read(opening::is_underway) {
+            return if tab.is_downloading() { Ok(()) } else { Err("an opening is left half done".into()) };
+        }
+
+        let shown = Shown::of(tab);
+        let tried = Some((tab.fragment(), shown.seen.clone()));
+        if std::mem::replace(&mut self.tried, tried.clone()) == tried {
+            return Ok(());
+        }
+
+        let reloaded = tab.reloaded_copy();
+        shown.expect_in(&reloaded, "a reload shows the same")?;
+        if shown.is_refused || shown.is_between {
+            return Ok(());
+        }
+        check_fresh_page(tab, &reloaded.fragment())
+    }
+}
+
+/// Follows a link, unless a dialog covers it.
+fn follow(tab: &Tab, fragment: &str) {
+    if tab.read(|page| page.dialog.get().is_none()) {
+        tab.follow(if fragment.is_empty() { "#home" } else { fragment });
+    }
+}
+
+fn let_tools_arrive(tab: &Tab) -> Outcome {
+    // Otherwise, a command of the user may be waiting for them.
+    if tab.is_downloading() {
+        return Ok(());
+    }
+
+    let run = |page: Page| (page.scenario(), page.version.get());
+    let (scenario, version) = tab.read(run);
+    let downloads = tab.browser().downloads.replace(Downloads::Arrive);
+    tab.read(|_| loading::load_chunk(Chunk::Tools, Purpose::Other, Box::new(|| ())));
+    tab.browser().downloads.set(downloads);
+
+    let (new_scenario, new_version) = tab.read(run);
+    if Arc::ptr_eq(&scenario, &new_scenario) && version == new_version {
+        return Ok(());
+    }
+    Err(format!("a late download changes no run\n{}", raft_sim_scenario::format(&new_scenario)))
+}
+
+/// Opens the URL in another browser, which must show the run that *Share* gives, or say what it lacks.
+fn check_fresh_page(tab: &Tab, url: &str) -> Outcome {
+    if tab.seen().run.is_none() {
+        return Ok(());
+    }
+
+    let fresh = Tab::open_in(&fresh_browser(), url);
+    if fresh.seen().place.layout == Layout::Missing {
+        return Ok(());
+    }
+    expect_same("a fresh page shows the shared run", &tab.read(shared_run), &fresh.read(shared_run))
+}
+
+fn shared_run(page: Page) -> Script {
+    // The dialog comes with the tools, which can judge an exercise.
+    match current::judge_link(page) {
+        Some(Shared::Counterexample(route, _)) if page.library_scenario.get().is_none() => match route.place {
+            Place::Scenario(attempt) => Script::of(&attempt),
+            _ => unreachable!("an attempt has no name"),
+        },
+        _ => Script::of(&page.shared_scenario()),
+    }
+}
