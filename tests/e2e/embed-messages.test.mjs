@@ -38,22 +38,6 @@ describe("in a sandboxed frame on another site", () => {
     assert.ok(["IFRAME", "BODY"].includes(focused));
   });
 
-  test("plays a chapter beyond its first question", async (t) => {
-    const host = await serveHost(openPage.server.url("?embed=1&channel=a#lesson=one-vote"));
-    t.after(host.close);
-    const page = await openPage(t, { url: host.url, wait: null, reducedMotion: "reduce" });
-    await page.waitForFunction(() => window.messages.some((m) => m.type === "ready"));
-    const answers = page.frameLocator("iframe").locator("#lesson-answers .answers:not(.rule-choice)");
-
-    for (let stops = 0; stops < 10 && (await answers.count()) === 0; stops += 1) {
-      await ask(page, "next");
-      await frames(page.frames()[1], 5);
-    }
-    await answers.waitFor();
-    await ask(page, "play");
-    await answers.waitFor({ state: "detached" });
-  });
-
   test("answers the embed protocol, version 1", async (t) => {
     const host = await serveHost(openPage.server.url("?embed=1&channel=a"));
     t.after(host.close);

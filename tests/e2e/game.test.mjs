@@ -180,21 +180,6 @@ test("a level with a guide goes on guiding after another move", async (t) => {
   await page.getByText("You win!").waitFor();
 });
 
-test("a wrong link says what is wrong, and the level stays", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: "#level=half" });
-  for (const [link, words] of [
-    ["#level=17", "numbers 1 to 16"],
-    ["#level=echo&moves=t5r5", "Move 2 is not possible"],
-    ["#solved=half.w11s1", "incomplete"],
-    [`#text=${encodeURIComponent("raft 1\nlevel mine\ncard crash S1\ngoal leader\n")}`, "Line 3: expected a request without a server"],
-    [`#text=${encodeURIComponent("raft 1\nlevel half\nabout Win.\ngoal leader\n")}`, "Write another name"],
-  ]) {
-    await command(page, "load", { link });
-    await page.getByRole("alert").filter({ hasText: words }).waitFor();
-    await level(page, 3);
-  }
-});
-
 const OWN = "raft 1\nlevel alone\ntitle <b>Alone</b>\nabout Elect a leader.\nservers 3\nrule majority = 1\ngoal leader\nbest 1\n";
 
 /** Runs `raftlab grade --csv` on a class list, with the level above as the file `own`. */

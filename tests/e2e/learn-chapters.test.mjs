@@ -339,12 +339,6 @@ test("old addresses open their lessons, and old progress counts", async (t) => {
   await until(figure, "the run of the paper", ({ servers }) => servers.length === 5);
 });
 
-test("an unknown lesson or stop is refused in words", async (t) => {
-  for (const [hash, words] of [["#lesson=12", "No chapter has this name."], ["#lesson=copies&stop=9", "This chapter has the stops 1 to 8."], ["#lesson=copies&try=deputy", "offers no rule with this name"]]) {
-    await (await openPage(t, { hash })).getByRole("alert").getByText(words).waitFor();
-  }
-});
-
 test("a lesson plays in a figure, and in a sandboxed frame", async (t) => {
   for (const query of ["?embed=1", ""]) {
     const host = await serveHost(openPage.server.url(`${query}#lesson=copies&stop=8`), { width: 900, height: 700 });

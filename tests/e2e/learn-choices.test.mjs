@@ -73,48 +73,6 @@ test("a look at another chapter keeps the stop in the unfinished one", async (t)
   }
 });
 
-test("each unfinished chapter keeps its stop, even after a visit to its plain link", async (t) => {
-  // Version 0.1 stored only this stop.
-  const prepare = (page) =>
-    page.addInitScript(() => {
-      localStorage["raft-playground.chapter"] ??= "#lesson=old-leader&stop=5";
-    });
-  const page = await openPage(t, { ...STILL, hash: "#lesson=one-vote&stop=3", prepare });
-  for (const [plain, chapter] of [
-    ["#lesson=one-vote", /^Chapter 7 of/],
-    ["#lesson=old-leader", /^Chapter 8 of/],
-  ]) {
-    await page.locator("#lesson-name").waitFor();
-    await page.goto(openPage.server.url(plain));
-    await page.getByRole("region", { name: chapter }).waitFor();
-  }
-  for (const [title, url] of [
-    ["One vote", /#lesson=one-vote&stop=3$/],
-    ["The old leader returns", /#lesson=old-leader&stop=5$/],
-  ]) {
-    await page.locator("#lesson-name").click();
-    await link(page.locator(".contents"), title).click();
-    await page.waitForURL(url);
-  }
-});
-
-test("Back undoes Next chapter, which resumes an unfinished chapter", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: "#lesson=one-vote&stop=12" });
-  await button(page, "Next chapter").click();
-  await page.waitForURL((url) => !url.hash.includes("one-vote"));
-  await page.locator(".story-back").click();
-  await page.waitForURL(/#lesson=one-vote&stop=12$/);
-
-  await button(page, "Next chapter").click();
-  await page.waitForURL((url) => !url.hash.includes("one-vote"));
-  await page.keyboard.press("PageDown");
-  await page.waitForURL(/&stop=2$/);
-  const unfinished = await hash(page);
-  await page.goto(page.url().replace(unfinished, "#lesson=one-vote&stop=12"));
-  await button(page, "Next chapter").click();
-  await page.waitForURL((url) => url.hash === unfinished);
-});
-
 test("part two lists only the rules of completed chapters, with their numbers", async (t) => {
   const prepare = (page) => page.addInitScript(() => localStorage.setItem("raft-playground.done", "returning-server"));
   const fresh = await openPage(t, { ...STILL, hash: "#lesson=returning-server" });

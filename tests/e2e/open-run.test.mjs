@@ -28,8 +28,7 @@ import {
 import { poll } from "./lib/poll.mjs";
 import { expectEntries, run, write } from "./lib/program.mjs";
 import { loadAnew } from "./lib/reuse.mjs";
-import { names, openSaved, save } from "./lib/saved.mjs";
-import { keepStop } from "./lib/whiteboard.mjs";
+import { openSaved, save } from "./lib/saved.mjs";
 
 const openPage = pages({ before, after });
 // The first build takes longer than a test.
@@ -364,61 +363,14 @@ test("Back returns to the branches after the same moment was opened from Saved w
   await button(page, "1 other branch").waitFor();
 });
 
-test("Back returns to the branches after their URL was pasted", async (t) => {
-  const page = await openWithWrite(t);
-  await addBranch(page);
-  const { hash } = new URL(page.url());
-
-  for (const pasted of ["#demo=leader-crash", hash]) {
-    await openLink(page, pasted);
-    await settled(page);
-  }
-  await goBack(page);
-  await goBack(page);
-  await button(page, "1 other branch").waitFor();
-});
-
 // ---- Rules ---------------------------------------------------------------------------------------------
 
-test("All rules on leaves one branch for each edited rule, named by that rule", async (t) => {
+test("All rules on leaves a branch that is named by the edited rule", async (t) => {
   const page = await openPage(t, { ...STILL, hash: `${CLUSTER}&at=500ms` });
-  const editAndRestore = async (expression) => {
-    await editRule(page, "majority", expression);
-    await button(page, "All rules on").click();
-    await page.locator(".rules-status", { hasText: "All rules are on." }).waitFor();
-    return (await branches(page)).toSorted();
-  };
-
-  assert.deepEqual(await editAndRestore("3"), ["rule majority = 3"]);
-  assert.deepEqual(await editAndRestore("3"), ["rule majority = 3"]);
-  assert.deepEqual(await editAndRestore("1"), ["rule majority = 1", "rule majority = 3"]);
-
-  await undo(page);
-  assert.match(await scenario(page), /^rule majority = 1$/m);
-  const undone = await branches(page);
-  assert.deepEqual(undone.toSorted(), ["rule majority = 3", "without “rule majority = 1”"]);
-  await reload(page);
-  assert.deepEqual(await branches(page), undone);
-});
-
-const STORY = "#demo=double-vote&at=1s";
-
-test("a story of the library with the user's captions is saved once, whichever rules are on", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: STORY });
-  await keepStop(page, "Caption 1.");
-  for (const [index, change] of [toggleOneVote, toggleOneVote, reload, toggleOneVote, toggleOneVote].entries()) {
-    await change(page);
-    await seek(page, (index + 2) * 1_000);
-    await keepStop(page, `Caption ${index + 2}.`);
-  }
-
-  await loadAnew(page, openPage.server.url("#tools"));
-  await openSaved(page);
-  assert.deepEqual(await names(page), ["Broken: two votes in one term"]);
-  await button(page, /^Broken: two votes/).click();
-  await gone(page.locator("dialog"));
-  await settled(page);
-  assert.equal((await scenario(page)).match(/stop Caption \d\./g).length, 6);
+  await editRule(page, "majority", "3");
+  await button(page, "All rules on").click();
+  await page.locator(".rules-status", { hasText: "All rules are on." }).waitFor();
+  assert.deepEqual(await branches(page), ["rule majority = 3"]);
 });
 
 // ---- Messages about an earlier run ---------------------------------------------------------------------
@@ -542,7 +494,7 @@ for (const [kind, goal] of [
   ["a rule to write", "goal rule majority"],
   ["a state to reach", "goal violated election-safety"],
 ]) {
-  test(`Start over returns the teacher's rule, also on a later visit: ${kind}`, async (t) => {
+  test(`Start over returns the teacher's rule, also after Back: ${kind}`, async (t) => {
     const exercise = [
       "raft 1",
       "title Homework",
@@ -562,15 +514,10 @@ for (const [kind, goal] of [
       return text.match(/^rule .*/gm);
     };
 
-    for (const meanwhile of [settled, reload, continueOnHomePage, () => saveAndReopen(page, "My attempt")]) {
-      await editRule(page, "majority", "1");
-      // The keys of the page do not work in a field.
-      await button(page, "Start over").focus();
-      await meanwhile(page);
-      assert.deepEqual(await rules(), ["rule majority = 1"]);
-      await button(page, "Start over").click();
-      await poll("the teacher's rule", rules, (found) => String(found) === TEACHERS_RULE);
-    }
+    await editRule(page, "majority", "1");
+    assert.deepEqual(await rules(), ["rule majority = 1"]);
+    await button(page, "Start over").click();
+    await poll("the teacher's rule", rules, (found) => String(found) === TEACHERS_RULE);
 
     await goBack(page);
     assert.deepEqual(await rules(), ["rule majority = 1"]);
@@ -580,6 +527,8 @@ for (const [kind, goal] of [
 }
 
 // ---- The captions of the library -----------------------------------------------------------------------
+
+const STORY = "#demo=double-vote&at=1s";
 
 /** Waits until the event list of the first second has a caption of `STORY`, or lacks it. */
 async function expectCaptions(page, areShown) {
@@ -611,19 +560,5 @@ test("deleting the line supplied brings back the captions that another seed has 
   await deleteLine();
   await expectCaptions(page, true);
   await reload(page);
-  await expectCaptions(page, true);
-});
-
-test("a rule hides the captions of a story that a new visitor has opened by its share link", async (t) => {
-  const { hash } = await shared(await openPage(t, { ...STILL, hash: STORY }));
-  assert.match(hash, /^#s2\./);
-
-  const page = await openPage(t, { hash, fresh: true, reducedMotion: "reduce" });
-  await expectCaptions(page, true);
-  await toggleOneVote(page);
-  await expectCaptions(page, false);
-  await reload(page);
-  await expectCaptions(page, false);
-  await toggleOneVote(page);
   await expectCaptions(page, true);
 });

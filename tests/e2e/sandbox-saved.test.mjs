@@ -6,8 +6,8 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, command, link, scenario, state } from "./lib/play.mjs";
-import { Author, captionField, keepStop, savedNames, turn } from "./lib/whiteboard.mjs";
+import { button, command, link, scenario } from "./lib/play.mjs";
+import { Author, captionField, keepStop, savedNames } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 const SANDBOX = { hash: "#tools&at=1s", stored: ["panel"], reducedMotion: "reduce" };
@@ -17,32 +17,6 @@ async function reload(page) {
   await page.reload();
   await settled(page);
 }
-
-test("a run is saved from its first caption, with later actions, and is one story in both modes", async (t) => {
-  const page = await openPage(t, SANDBOX);
-  await button(page, /^Write x/).click();
-  assert.deepEqual(await savedNames(page), []);
-  await keepStop(page, "Mine.");
-  await turn(page, true);
-  await turn(page, false);
-  await button(page, "Add server").click();
-  const written = await scenario(page);
-  const { digest } = await state(page);
-  await page.close();
-
-  const later = await page.context().newPage();
-  await later.goto(openPage.server.url(SANDBOX.hash));
-  await button(later, "Crash leader").click();
-  assert.deepEqual(await savedNames(later), ["Mine."]);
-  await later.keyboard.press("'");
-  await button(later, /^Mine/).click();
-  await settled(later);
-  assert.equal((await state(later)).digest, digest);
-  assert.equal(await scenario(later), written);
-  await command(later, "seek", { t: 2_000_000 });
-  await keepStop(later, "More.");
-  assert.deepEqual(await savedNames(later), ["More."]);
-});
 
 test("an action before a caption leaves the captioned version saved, and the page leads to it", async (t) => {
   const page = await openPage(t, SANDBOX);

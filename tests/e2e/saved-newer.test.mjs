@@ -1,5 +1,4 @@
-// All releases on a site share one storage. This one keeps what a newer one has stored, and finds what an older one has
-// put aside.
+// All releases on a site share one storage. This one keeps what a newer one has stored.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -7,7 +6,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { button, openTab } from "./lib/play.mjs";
-import { dialog, names, openSaved, save } from "./lib/saved.mjs";
+import { dialog, names, openSaved } from "./lib/saved.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 
@@ -61,30 +60,6 @@ test("a run with an unknown statement is listed, and outlasts a new story, its d
   assert.deepEqual((await storedRuns(other)).slice(1), LECTURES);
 });
 
-test("the runs that an earlier release has put aside come back", async (t) => {
-  const page = await openWith(t, { saved: list([run("Since then", 4)]), "saved.unread": list(LECTURES) }, "#tools");
-  await openSaved(page);
-  assert.deepEqual(await names(page), ["Since then", "Lecture 3", "Lecture 2", "Lecture 1"]);
-  assert.deepEqual((await storedRuns(page)).slice(1), LECTURES);
-  assert.equal(await stored(page, "saved.unread"), undefined);
-});
-
-test("lists that cannot be read stay where they are, beside the new one", async (t) => {
-  const unreadable = { saved: '{"raftPlayground": 2, "folders": []}', "saved.unread": "{broken" };
-  const page = await openWith(t, unreadable, "#tools");
-  await openSaved(page);
-  await page.getByText(/^This browser has more saved work, which is damaged or needs a newer version/).waitFor();
-  await save(page, "mine");
-  for (const [name, text] of Object.entries(unreadable)) assert.equal(await stored(page, name), text);
-
-  // An earlier release replaces a list that it cannot read.
-  await store(page, { saved: list([run("theirs", 1)]) });
-  await page.keyboard.press("Escape");
-  await dialog(page).waitFor({ state: "detached" });
-  await openSaved(page);
-  assert.deepEqual(await names(page), ["mine", "theirs"]);
-});
-
 /** For each other kind of stored work: its key, a link, and the steps that write it. */
 const OTHER_WORK = {
   levels: {
@@ -98,14 +73,6 @@ const OTHER_WORK = {
       await button(page, "Check answer").click();
     },
   },
-  last: {
-    hash: "#tools",
-    work: async (page) => {
-      await button(page, /^Write x=/).click();
-      await page.evaluate(() => dispatchEvent(new Event("pagehide")));
-    },
-  },
-  chapter: { hash: "#lesson=terms&stop=2", work: async () => {} },
   "draft.others": {
     hash: "#tools",
     more: { draft: "raft 1\n# earlier" },

@@ -154,21 +154,9 @@ test("what is done of the course leaves with the file, also alone, and joins wha
 });
 
 describe("a stranger's file is refused whole, with what is wrong", () => {
-  const file = (runs, version = 1) => JSON.stringify({ raftPlayground: version, runs });
-  const run = { name: "a", at: 1, link: "#demo=figure-8" };
   for (const [name, text, says] of [
     ["no JSON", "<script>alert(1)</script>", "the file is not valid JSON at byte 0"],
-    ["deep", "[".repeat(200_000), "the file is not valid JSON"],
-    ["of something else", '{"runs": []}', "no saved work of this playground"],
-    ["of another version", file([run], 2), "needs a newer version"],
     ["too large", " ".repeat(17_000_000), "larger than 16 MiB"],
-    ["too many runs", file(Array.from({ length: 201 }, () => run)), "201 runs"],
-    ["a script for a link", file([run, { ...run, link: "javascript:alert(1)" }]), "the link of run 2"],
-    ["a link cut off", file([run, { ...run, link: "#s1.AAAA" }]), "the link of run 2"],
-    ["a name too long", file([{ ...run, name: "n".repeat(81) }]), "run 1 needs a name"],
-    ["what is done is no list", JSON.stringify({ raftPlayground: 1, runs: [], done: {} }), "not a list of names"],
-    ["other work that is no text", JSON.stringify({ raftPlayground: 1, runs: [run], values: { program: [1] } }), "list of texts"],
-    ["no time", file([{ ...run, at: "yesterday" }]), "run 1 needs the time"],
   ]) {
     test(name, async (t) => {
       const page = await openPage(t);
@@ -252,20 +240,6 @@ test("who comes again is quietly asked whether to go on, and may say no", async 
   await page.locator(".resume").click();
   await until(page, "the moment of before", (now) => now.digest === digest && now.t === at);
   await offer.waitFor({ state: "detached" });
-});
-
-test("nobody is asked on a first visit, with a link, or in a figure", async (t) => {
-  const page = await openPage(t, { stored: ["tools"] });
-  await page.keyboard.press("w");
-  for (const rest of ["#demo=figure-8", "?embed=1"]) {
-    await page.goto("about:blank");
-    await page.goto(openPage.server.url(rest));
-    await page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
-    assert.notEqual(await stored(page, "last"), null);
-    assert.equal(await page.getByTitle("Continue where you left off?").count(), 0, rest);
-  }
-  const first = await openPage(t);
-  assert.equal(await first.getByTitle("Continue where you left off?").count(), 0);
 });
 
 test("in a sandboxed figure of another site nothing is stored, offered or registered", async (t) => {

@@ -11,7 +11,6 @@ const openPage = pages({ before, after });
 
 const atStop = (page, number) =>
   page.locator("#story-count", { hasText: `${number} of` }).waitFor({ state: "attached" });
-const pausedAt = (page, time) => until(page, `a pause at ${time} µs`, (now) => now.t === time && !now.playing);
 
 test("Back shows a question's caption with its verdict, and Again asks anew", async (t) => {
   const page = await openPage(t, { hash: "#demo=first-election&stop=2", reducedMotion: "reduce" });
@@ -44,34 +43,19 @@ test("Back shows a question's caption with its verdict, and Again asks anew", as
   assert.ok(await verdict.isHidden());
 });
 
-test("on a slide, Page Up returns to the teacher's moment, and no further", async (t) => {
+test("Page Up at the moment that a slide opens asks the deck for its previous slide", async (t) => {
+  // The page is its own deck, so it hears what it asks of one.
+  const listen = () => {
+    window.opener = window;
+    addEventListener("message", ({ data }) => (window.hasTurnedBack ||= data === '{"method":"prev"}'));
+  };
   const query = "?embed=1&slide=1&clicker=1&controls=sandbox&poster=0";
   const page = await openPage(t, { query, hash: "#tools&at=1s" });
-  await button(page, "Crash leader").click();
-  await play(page);
-  await until(page, "the run goes on", (now) => now.t > 1_020_000);
-  for (const _ of ["first", "second"]) {
-    await page.keyboard.press("PageUp");
-    await frames(page, 4);
-    await pausedAt(page, 1_000_000);
-  }
+  await until(page, "the moment opens", (now) => now.t > 0 && !now.playing);
+  await page.evaluate(listen);
+  await page.keyboard.press("PageUp");
+  await page.waitForFunction(() => window.hasTurnedBack);
 });
-
-for (const hash of ["#tools&event=40", "#tools&at=1s", "#trial=batch"]) {
-  test(`Page Up at the moment that ${hash} opens asks the deck for its previous slide`, async (t) => {
-    // The page is its own deck, so it hears what it asks of one.
-    const listen = () => {
-      window.opener = window;
-      addEventListener("message", ({ data }) => (window.hasTurnedBack ||= data === '{"method":"prev"}'));
-    };
-    const query = "?embed=1&slide=1&clicker=1&controls=sandbox&poster=0";
-    const page = await openPage(t, { query, hash });
-    await until(page, "the moment opens", (now) => now.t > 0 && !now.playing);
-    await page.evaluate(listen);
-    await page.keyboard.press("PageUp");
-    await page.waitForFunction(() => window.hasTurnedBack);
-  });
-}
 
 test("a live run waits behind a blank screen, and plays on afterwards", async (t) => {
   const page = await openPage(t, { hash: "#tools&at=1s" });

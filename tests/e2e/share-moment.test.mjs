@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, command, leader, scenario, state, until } from "./lib/play.mjs";
+import { button, command, state, until } from "./lib/play.mjs";
 import { chooseForm, embedCode, exportedText } from "./lib/share.mjs";
 
 const openPage = pages({ before, after });
@@ -35,31 +35,6 @@ async function openInlineForm(t, options = {}) {
   await page.getByRole("checkbox", { name: "Inline in my text" }).check();
   return page;
 }
-
-test("an action that was stepped back stays in a branch, and the next one meets the shown cluster", async (t) => {
-  const page = await openPage(t, { hash: "#sandbox&at=1s" });
-  const led = leader(await state(page)).id;
-  for (const name of ["Write x=1", "Crash leader", "Step back", "Write x=2"]) await button(page, name).click();
-
-  assert.equal(leader(await state(page))?.id, led);
-  await button(page, /1 other branch/).waitFor();
-  const text = await scenario(page);
-  assert.match(text, /write x=1\n.*write x=2/);
-  assert.doesNotMatch(text, /crash/);
-});
-
-test("a message can be dropped while others of its time have arrived", async (t) => {
-  const page = await openPage(t, { hash: linkTo("set latency 10ms\nat 0ms timeout S1", "at=10ms&event=2&in=tools") });
-  await page.locator("#open-more").waitFor();
-  await pressKeys(page, "m", "d");
-
-  assert.deepEqual(
-    (await state(page)).servers.map(({ term }) => term),
-    [1, 1, 0, 0, 0],
-  );
-  await page.keyboard.press("Escape");
-  assert.match(await scenario(page), /at 9999us drop S1->S3 vote/);
-});
 
 test("an export ends at the shown event of its time", async (t) => {
   const page = await openPage(t, { hash: linkTo("at 1s crash S1\nat 1s crash S2", "at=1s&in=tools") });

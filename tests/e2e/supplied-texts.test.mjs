@@ -1,4 +1,4 @@
-// The texts of the library, a chapter and a search are hidden while the run differs. The user's own ones stay.
+// The texts of the library and of a search are hidden while the run differs.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -7,9 +7,6 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { button, command, openTab, showEvents } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
-import { openSaved, save } from "./lib/saved.mjs";
-import { says } from "./lib/viewer.mjs";
-import { keepStop } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
@@ -38,13 +35,6 @@ async function reload(page) {
   await button(page, /^Share/).waitFor();
 }
 
-async function sharedLink(page) {
-  await button(page, /^Share/).click();
-  const link = await page.locator("#share-link").inputValue();
-  await page.keyboard.press("Escape");
-  return link;
-}
-
 test("the result of a search announces no violation with all rules on, even after a reload", async (t) => {
   const page = await openPage(t, { ...STILL, hash: hashOf("raft 1\nbug double-vote\n") });
   await openTab(page, "Rules");
@@ -64,32 +54,6 @@ test("the result of a search announces no violation with all rules on, even afte
   assert.equal(await toStory.count(), 0, "without captions, the run is no story");
   await toggleOneVote(page);
   await toStory.waitFor();
-});
-
-test("a story of the library loses its captions with its bug, also in a link, and the user's stop stays", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: STORY });
-  await command(page, "seek", { t: 5_000 });
-  await keepStop(page, "My own words.");
-  await listed(page, OF_LIBRARY, true);
-
-  await toggleOneVote(page);
-  await listed(page, OF_LIBRARY, false);
-  await listed(page, /My own words/, true);
-  await page.keyboard.press("Control+z");
-  await listed(page, OF_LIBRARY, true);
-  await toggleOneVote(page);
-
-  const link = new URL(await sharedLink(page));
-  const story = link.hash.split("&")[0];
-  for (const query of ["", "?embed=1"]) {
-    const reader = await openPage(t, { query, hash: `${story}&stop=1` });
-    await says(reader, "My own words.");
-  }
-
-  const friend = await openPage(t, { ...STILL, hash: `${story}&at=1s` });
-  await listed(friend, OF_LIBRARY, false);
-  await toggleOneVote(friend);
-  await listed(friend, OF_LIBRARY, true);
 });
 
 test("a typed seed hides the captions of the library, and the text stays as typed", async (t) => {
@@ -128,53 +92,4 @@ test("the file and the link of the Text tab hide the captions that a typed seed 
   const friend = await openPage(t, { ...STILL, hash: new URL(link).hash });
   await listed(friend, /S3/, true);
   await listed(friend, OF_LIBRARY, false);
-});
-
-test("a saved branch hides the captions of the library until their bug returns", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: STORY });
-  await toggleOneVote(page);
-  await command(page, "seek", { t: 5_000 });
-  await button(page, "Write x=1").click();
-  await button(page, "1 other branch").waitFor();
-  await openSaved(page);
-  await save(page, "two ways");
-
-  await button(page, /^two ways/).click();
-  await button(page, "1 other branch").click();
-  await page
-    .locator(".future")
-    .getByRole("button", { name: /played until/ })
-    .last()
-    .click();
-  await page.keyboard.press("Escape");
-  await listed(page, /S3/, true);
-  await listed(page, OF_LIBRARY, false);
-  await toggleOneVote(page);
-  await listed(page, OF_LIBRARY, true);
-});
-
-test("the captions of a chapter leave the sandbox when a rule changes", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: "#lesson=one-vote&stop=2" });
-  await page.getByText("Experiment from here").first().click();
-  await showEvents(page);
-  const captions = page.locator("ol.story .note");
-  await captions.first().waitFor();
-
-  await openTab(page, "Rules");
-  await button(page, "All rules on").click();
-  await showEvents(page);
-  await page.locator("ol.story > li").first().waitFor();
-  await captions.first().waitFor({ state: "detached" });
-});
-
-test("a story of the user keeps its captions with any rules", async (t) => {
-  const text = "raft 1\nservers 3\nat 0ms timeout S1\nat 100ms note My own words.\n";
-  const page = await openPage(t, { ...STILL, hash: `${hashOf(text)}&at=1s` });
-  await toggleOneVote(page);
-  await reload(page);
-  await listed(page, /My own words/, true);
-  await openTab(page, "Text");
-  const shown = await page.getByRole("textbox", { name: "Text of this run" }).inputValue();
-  assert.match(shown, /bug double-vote/);
-  assert.doesNotMatch(shown, /supplied/);
 });

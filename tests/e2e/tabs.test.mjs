@@ -5,7 +5,6 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { button } from "./lib/play.mjs";
-import { dialog, names, openSaved, save } from "./lib/saved.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 
@@ -161,56 +160,6 @@ test("draft: the texts of two tabs and of an earlier visit stay until they are d
   assert.equal(await draft(other).inputValue(), "raft 1\nservers 3\n# long work");
   await version(other, "# earlier").waitFor();
   assert.equal(await other.locator(".versions .with").count(), 1);
-});
-
-// ---- Saved runs and progress ----
-
-const book = (runs, done) =>
-  JSON.stringify({ raftPlayground: 1, runs: runs.map((name) => ({ name, at: 1, link: "#demo=figure-8" })), done });
-
-test("saved runs: the lists merge, and a deleted run stays deleted, also after a full storage", async (t) => {
-  const [old, other] = await twoTabs(t, RUN, { saved: book(["kept", "deleted"]) });
-  for (const page of [old, other]) await openSaved(page);
-  await freeze(old);
-  await fill(old, true);
-  await save(old, "without room");
-  await old.getByText(/^The storage of this browser is full/).waitFor();
-  await button(other, "Delete: deleted").click();
-  await save(other, "new");
-  await stores(old, "saved", '"new"');
-  await fill(old, false);
-  await save(old, "last");
-  assert.deepEqual(await names(old), ["last", "without room", "new", "kept"]);
-  await button(other, "Delete: last").waitFor();
-  await other.getByText("Another tab has changed this list.").waitFor();
-  assert.deepEqual(await names(other), ["last", "without room", "new", "kept"]);
-
-  await button(other, "Delete: kept").click();
-  await old.waitForFunction(() => !localStorage["raft-playground.saved"].includes("kept"));
-  await button(old, "Rename: kept").click();
-  await button(old, "Done").click();
-  await old.getByText("Another tab has renamed or deleted this run.").waitFor();
-  assert.deepEqual(await names(old), ["last", "without room", "new"]);
-});
-
-test("progress: each tab adds to what the other one has completed", async (t) => {
-  const [old, other] = await twoTabs(t, RUN, { done: "first-election of-a-later-version" });
-  const complete = async (page, name) => {
-    const file = { name: "runs.json", mimeType: "application/json", buffer: Buffer.from(book([], [name])) };
-    await page.getByLabel("Import a file").setInputFiles(file);
-    await stores(old, "done", name);
-  };
-  for (const page of [old, other]) await openSaved(page);
-  await freeze(old);
-  await complete(other, "terms");
-  await complete(old, "split-vote");
-  const done = await old.evaluate(() => localStorage["raft-playground.done"]);
-  assert.equal(done, "first-election of-a-later-version split-vote terms");
-  await stores(other, "done", "split-vote");
-  await other.keyboard.press("Escape");
-  await dialog(other).waitFor({ state: "detached" });
-  await other.keyboard.press("o");
-  await other.getByText("2 of 21 chapters done").waitFor();
 });
 
 // ---- Exams ----

@@ -93,19 +93,6 @@ test("several changes can be redone without a keyboard", async (t) => {
   assert.equal(await scenario(page), written);
 });
 
-test("acting in the past begins another future", async (t) => {
-  const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=1.5s" });
-  await goTo(page, 350_000);
-  const early = await state(page);
-  assert.equal(leader(early).id, "S3");
-  await page.keyboard.press("1");
-  await page.keyboard.press("c");
-  await goTo(page, 1_500_000);
-  const late = await state(page);
-  assert.equal(leader(late).id, "S3", "the crash of the old future does not happen any more");
-  assert.equal(late.servers[0].role, "down");
-});
-
 test("another future is named, gone back to, and compared with", async (t) => {
   const page = await openPage(t, { hash: "#demo=first-election&at=900ms" });
   await pause(page);

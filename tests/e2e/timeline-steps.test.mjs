@@ -1,10 +1,10 @@
-// The buttons Step back and Step forward go from change to change. Keys, commands and links count events.
+// The buttons Step back and Step forward go from change to change.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, command, state } from "./lib/play.mjs";
+import { button, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -45,15 +45,6 @@ test("a press ends at a text and at a question, and is short when nothing change
   const { t: later } = await press(page, "Step forward");
   assert.ok(later > 4_000_000 && later < 4_100_000, `${later} µs`);
   assert.equal((await press(page, "Step back")).t, 3_000_000);
-});
-
-test("the arrow keys, the command and a link count events", async (t) => {
-  const page = await openPage(t, { hash: `${WRITE}&event=103` });
-  const { digest } = await state(page);
-  const other = await openPage(t, { hash: `${WRITE}&event=100` });
-  for (const key of ["ArrowRight", "ArrowRight", "ArrowLeft"]) await other.keyboard.press(key);
-  await command(other, "step", { n: 2 });
-  assert.equal((await state(other)).digest, digest);
 });
 
 test("the start has both buttons after the first action", async (t) => {

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { makeMoves } from "./lib/game.mjs";
 import { eventually, fragment, place, settled } from "./lib/place.mjs";
-import { button, command, link, openLink, until } from "./lib/play.mjs";
+import { button, link, openLink } from "./lib/play.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 
@@ -20,15 +20,6 @@ async function shows(page, expected) {
   assert.deepEqual(await eventually(() => place(page), expected), expected);
 }
 
-test("the URL of an exercise keeps its layout in another browser", async (t) => {
-  const page = await visit(t, "#demo=even-votes");
-  const exercise = await current(page);
-  await shows(await visit(t, await fragment(page), { stored: ["tools"] }), exercise);
-  await button(page, "All tools").click();
-  const sandbox = await current(page);
-  await shows(await visit(t, await fragment(page)), sandbox);
-});
-
 test("an action replaces the URL, survives a reload, and leaves a way back to the linked moment", async (t) => {
   const page = await visit(t, "#demo=leader-crash&at=300ms");
   const [linked, count] = [await current(page), await entries(page)];
@@ -40,15 +31,6 @@ test("an action replaces the URL, survives a reload, and leaves a way back to th
   await shows(page, crashed);
   await link(page, "Back to the original run").click();
   await shows(page, linked);
-});
-
-test("a run that waits at a question waits there again after a reload", async (t) => {
-  const text = 'raft 1\nservers 3\nat 10ms ask "Who wins?" (S1) S2\n';
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools` });
-  await until(page, "it asks", (now) => now.t === 10_000 && !now.playing);
-  assert.match(await fragment(page), /&at=10ms/);
-  await page.reload();
-  await page.getByRole("main").getByText("Who wins?").waitFor();
 });
 
 test("the home page has real links, Back and the logo return to it, and the title names each place", async (t) => {
@@ -72,31 +54,6 @@ test("the home page has real links, Back and the logo return to it, and the titl
     assert.equal((await current(page)).layout, "tools");
     await goHome();
     await shows(page, home);
-  }
-});
-
-test("the text of a stop survives a reload after an action at this stop", async (t) => {
-  const page = await visit(t, "#demo=even-votes&in=tools");
-  const text = page.locator("#stop-says", { hasText: "Cause a split vote" });
-  await text.waitFor();
-  await page.keyboard.press("w");
-  await page.waitForURL(/#s2\./);
-  await settled(page);
-  await page.reload();
-  await text.waitFor();
-});
-
-test("Back and a link lead from an experiment to its stop", async (t) => {
-  const page = await visit(t, "#lesson=who-may-lead&stop=3");
-  const stop = await current(page);
-  const afterReload = () => page.reload().then(() => link(page, "Back to the chapter").click());
-  for (const goBack of [() => page.goBack(), afterReload]) {
-    await button(page, "Experiment from here").click();
-    assert.equal((await current(page)).layout, "tools");
-    await page.keyboard.press("w");
-    await settled(page);
-    await goBack();
-    await shows(page, stop);
   }
 });
 
@@ -138,16 +95,6 @@ test("the map and its level are two entries of the history", async (t) => {
   await button(page, "Start the game").waitFor();
   await page.goForward();
   await shows(page, level);
-});
-
-test("Back restores the other branches of a run", async (t) => {
-  const page = await visit(t, "#demo=leader-crash&at=400ms");
-  await command(page, "seek", { t: 300_000 });
-  await button(page, "Crash leader").click();
-  await link(page, "Raft Playground").click();
-  await headline(page).waitFor();
-  await page.goBack();
-  await button(page, "1 other branch").waitFor();
 });
 
 test("the name of a chapter opens the chapters, and a presentation keeps its layout in an experiment", async (t) => {

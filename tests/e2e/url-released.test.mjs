@@ -10,6 +10,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { count } from "./lib/effort.mjs";
 import { eventually, place } from "./lib/place.mjs";
 import { button, command } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
@@ -25,13 +26,27 @@ const ROWS = readFileSync(new URL("url-released.jsonl", import.meta.url), "utf8"
 /** Returns the query and the first word of the fragment, which decide what a starting page loads. */
 const formOf = (url) => /^[^#]*#?\w*/.exec(url)[0];
 
+/** Returns what the loader and the views decide about a row. `released_urls.rs` checks the rest, for all rows. */
+function kindOf({ url, layout, name, dialog, notice }) {
+  const isNamedByRun = ["tools", "story", "lesson", "level"].includes(layout) && !url.startsWith("?");
+  return String([formOf(url), layout, dialog, notice, isNamedByRun || name]);
+}
+
+/** Returns the first row of each kind, or all rows in a thorough run. */
+function chosenRows() {
+  const rows = ROWS.map((row) => JSON.parse(row));
+  const rowsPerKind = count({ quick: 1, thorough: Infinity });
+  const kinds = Map.groupBy(rows, kindOf);
+  return rows.filter((row) => kinds.get(kindOf(row)).indexOf(row) < rowsPerKind);
+}
+
 test("each released form of URL opens the same place at the same moment", { timeout: 900_000 }, async (t) => {
   // With reduced motion, no run plays by itself.
   // A release asks for the file of `#demo=nothing` before it knows the names of the scenarios.
   const page = await openPage(t, { reducedMotion: "reduce", allow: /404.*scenarios\/nothing\.json/ });
   await page.route("**/own.raft*", (route) => route.fulfill({ body: "raft 1\ntitle A file\nservers 3\n" }));
   const loadedForms = new Set();
-  for (const { url, ...expected } of ROWS.map((row) => JSON.parse(row))) {
+  for (const { url, ...expected } of chosenRows()) {
     await t.test(url.slice(0, 70) || "no fragment", async () => {
       const shown = await place(page);
       const isEmbed = url.startsWith("?") || new URL(page.url()).search !== "";

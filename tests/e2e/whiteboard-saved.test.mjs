@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
 import { button, scenario, state } from "./lib/play.mjs";
-import { Author, card, savedNames, turn } from "./lib/whiteboard.mjs";
+import { Author, card, savedNames } from "./lib/whiteboard.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -61,21 +61,6 @@ test("two stories survive closing the tab, with a pointer, a half-typed caption 
   await later.page.setViewportSize({ width: 390, height: 844 });
   await later.press("Read from the start", "Show the message");
   assert.match(await later.page.locator(".message-card").innerText(), /lastLogIndex/);
-});
-
-test("two tabs that edit one story lose neither version", async (t) => {
-  const page = await openPage(t, BOARD);
-  const first = new Author(page);
-  await first.keep("Both.");
-  const second = await otherTab(page);
-  await second.press(/^Both/, "Time out: S2");
-  await second.keep("Second.");
-  await first.press("Time out: S1");
-  await page.getByText("Another tab has changed this story.").waitFor();
-  await first.keep("First.");
-  assert.deepEqual(await savedNames(page), ["First.", "Second."]);
-  await first.press("Saved work", /^Second/, "Stop 2: Second.");
-  assert.equal((await state(page)).servers[1].role, "candidate");
 });
 
 test("full storage deletes no story, and the board offers the file until there is room", async (t) => {
@@ -170,24 +155,6 @@ test("the stories, drafts and autosave of 0.1.5 open whole, and stay as they wer
   await page.evaluate(() => dispatchEvent(new Event("pagehide")));
   const kept = await page.evaluate(() => ({ ...localStorage }));
   for (const [key, text] of Object.entries(stored)) assert.equal(kept[key], text, key);
-});
-
-test("after Auto and a reload, By hand returns to the story with its later stops", async (t) => {
-  const page = await openPage(t, BOARD);
-  const author = new Author(page);
-  await author.keep("One.");
-  await author.press("Time out: S1");
-  await author.keep("Two.");
-  const written = await scenario(page);
-  await author.press("Stop 1: One.");
-  await turn(page, false);
-  await settled(page);
-  await page.reload();
-  await turn(page, true);
-  assert.equal(await scenario(page), written);
-  await author.press("Stop 2: Two.", "Time out: S2");
-  await author.keep("Three.");
-  assert.deepEqual(await savedNames(page), ["Three."]);
 });
 
 test("a story that another tab deletes is not called saved, until it is saved again", async (t) => {

@@ -18,7 +18,7 @@ use crate::state::playback::Playback;
 
 /// A caption with its moment.
 #[derive(Clone, PartialEq)]
-pub(super) struct ListedStop {
+pub struct ListedStop {
     pub caption: Caption,
     pub line: Line,
     /// The number of events after its step; `None` if the story does not get there.
@@ -62,12 +62,12 @@ struct Stops {
 }
 
 /// Returns the stops in their order, and subscribes to them.
-pub(super) fn listed(page: Page) -> Vec<ListedStop> {
+pub fn listed(page: Page) -> Vec<ListedStop> {
     page.state::<Stops>().listed.get()
 }
 
 /// Keeps the list in step with the story, while the current owner exists.
-pub(super) fn follow(page: Page) {
+pub fn follow(page: Page) {
     page.state::<Stops>().choice.set(None);
     let captions = Memo::new(move |_| {
         page.version.track();
@@ -149,7 +149,7 @@ pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<ListedStop> {
 }
 
 /// Goes to a stop. If the story does not reach it, the sandbox still lets its author edit the caption.
-pub(super) fn show(page: Page, stop: &ListedStop) {
+pub fn show(page: Page, stop: &ListedStop) {
     if let Some(event) = stop.event {
         draft::close(page);
         page.hide_menu();
