@@ -35,7 +35,7 @@ use crate::text::common;
 use crate::text::language::{in_language, t};
 
 /// The end of an id in the URL while the story is not saved. A reload must not prefer the stored, older version.
-const UNSAVED: &str = "-unsaved";
+pub const UNSAVED: &str = "-unsaved";
 /// The same after the story was deleted. A reload keeps the warning, and does not save the story again.
 const DELETED: &str = "-deleted";
 

@@ -57,10 +57,19 @@ pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, kept: Opti
         require_supplied_texts(page, branch)?;
     }
 
+    // All downloads come before the first change of the screen.
+    let comparison = match route.view.compare.filter(|_| !page.is_embed) {
+        Some(contrast) => Some((require_chunk(&TOOLS)?, contrast)),
+        None => None,
+    };
+
     if opens_viewer {
         show_story(page, route, whole)?;
     } else {
         show_run(page, route, whole)?;
+    }
+    if let Some((tools, contrast)) = comparison {
+        (tools.compare_clusters)(page, contrast);
     }
 
     page.update(|model| model.linked_end = linked_end);
@@ -151,9 +160,6 @@ fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle
     }
     let view = route.view;
 
-    // All downloads come before the first change of the screen.
-    let opens_comparison = view.compare.is_some() && !page.is_embed;
-    let comparison_tools = if opens_comparison { Some(require_chunk(&TOOLS)?) } else { None };
     let opens_whiteboard = route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board);
     if opens_whiteboard {
         require_chunk(&WHITEBOARD)?;
@@ -175,9 +181,6 @@ fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle
     if has_trial && !page.is_embed && page.layout.get_untracked() == Layout::Tools {
         page.show_panel(SETTINGS);
         side_panel::scroll_to_top();
-    }
-    if let Some((tools, contrast)) = comparison_tools.zip(view.compare) {
-        (tools.compare_clusters)(page, contrast);
     }
 
     if let Err(unknown) = linked_stop {

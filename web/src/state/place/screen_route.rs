@@ -126,7 +126,9 @@ fn route_of_run(model: &Model, run: &Arc<Scenario>, overlay: Option<&Overlay>, o
     let keeps_plain_link = origin.is_some() && (model.is_untouched || is_behind_dialog || keeps_playing);
 
     if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
-        route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
+        // Without its stop, a comparison would reopen in the sandbox.
+        let names_stop = !bookmark.is_first || overlay == Some(&Overlay::CompareSettings);
+        route.stop = names_stop.then(|| stop_name(bookmark.position));
     } else if !keeps_plain_link {
         let View { at, event, .. } = playback.url_view();
         route.view = View { at, event, ..route.view };

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use raft_core::Time;
 use raft_sim_classroom::lesson::{LessonRun, LessonStop};
 
 use super::{Drive, Playback};
@@ -12,6 +13,7 @@ use super::{Drive, Playback};
 pub(super) struct NextStop {
     pub run: Arc<LessonRun>,
     pub event: u64,
+    at: Time,
 }
 
 impl Playback {
@@ -37,7 +39,7 @@ impl Playback {
 
     fn head_for(&mut self, stop: &LessonStop) {
         self.halts.clear();
-        let next = NextStop { run: stop.run.clone(), event: stop.event };
+        let next = NextStop { run: stop.run.clone(), event: stop.event, at: stop.at };
         self.drive = Drive::Lesson { stop: next, obeys_speed: self.obeys_speed() };
         self.drive_on(true);
     }
@@ -45,9 +47,13 @@ impl Playback {
     /// Goes to the stop at once, if the run is a lesson that moves.
     pub(super) fn skip_to_stop(&mut self) {
         if self.is_playing()
-            && let Some(stop) = self.next_stop()
+            && let Some(&NextStop { event, at, .. }) = self.next_stop()
         {
-            self.timeline.seek_event(stop.event);
+            // The clock can have left the stop although no event has happened since.
+            if self.timeline.events() == event && self.timeline.now() > at {
+                self.timeline.seek_event(event.saturating_sub(1));
+            }
+            self.timeline.seek_event(event);
             self.sync_history();
         }
     }

@@ -19,6 +19,7 @@ use crate::state::page::{Model, Page};
 use crate::state::place::activity::Layout;
 use crate::state::place::opening;
 use crate::state::sharing::shared_run::Shared;
+use crate::whiteboard::session::UNSAVED;
 
 type Outcome = Result<(), String>;
 
@@ -78,7 +79,11 @@ impl Shown {
         self.compare(tab.seen(), law).map_err(|error| format!("{error}\n  at {:.200}", tab.fragment()))
     }
 
-    fn compare(&self, seen: Seen, law: &str) -> Outcome {
+    fn compare(&self, mut seen: Seen, law: &str) -> Outcome {
+        // A story that only the URL has gets a new id with each attempt to save it.
+        if self.seen.place.saved_story.as_ref().is_some_and(|id| id.ends_with(UNSAVED)) {
+            seen.place.saved_story = seen.place.saved_story.and(self.seen.place.saved_story.clone());
+        }
         expect_same(&format!("{law}: the place"), &self.seen.place, &seen.place)?;
         expect_same(&format!("{law}: the run"), &self.seen.run, &seen.run)?;
         if !self.has_moment {

@@ -4,7 +4,7 @@
 //! and is left out where the place implies it. [`Activity::complete`] is the inverse of [`Activity::of_run`].
 
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Frame, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 
 use super::{Activity, Layout, Sandbox};
 
@@ -141,7 +141,10 @@ pub fn has_moment(view: &View) -> bool {
 /// Returns true if a route opens the viewer, provided that its run is a story.
 pub fn asks_for_story(route: &Route) -> bool {
     let View { select, speed, compare, .. } = route.view;
-    let needs_tools = select.is_some() || speed.is_some() || compare.is_some() || route.needs_program;
+    // A comparison that was opened in the viewer names the stop behind its dialog.
+    let compares_in_viewer = route.stop.is_some() && route.overlay == Some(Overlay::CompareSettings);
+    let compares_in_sandbox = compare.is_some() && !compares_in_viewer;
+    let needs_tools = select.is_some() || speed.is_some() || compares_in_sandbox || route.needs_program;
 
     let allows_viewer = match route.answer.as_deref() {
         Some(answer) => answer == ABOUT && route.frame.is_none_or(|frame| frame == Frame::Answer),
