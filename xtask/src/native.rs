@@ -19,6 +19,9 @@ const REAL_ETCD: &str = "real_etcd::";
 /// The module of the tests that need Go.
 const LAB: &str = "lab::";
 
+/// The module of the seeded walk of the page.
+const WALK: &str = "app::tests::walk::";
+
 /// True if the tests use the optimised build, and make all their random runs.
 static IS_THOROUGH: AtomicBool = AtomicBool::new(false);
 
@@ -98,15 +101,24 @@ fn quick_packages() -> impl Iterator<Item = &'static str> {
     packages::CRATES.into_iter().filter(|name| *name != "raftlab").chain(["it", "xtask"])
 }
 
-/// Runs the tests of the quick packages. `tests/Cargo.toml` asks for the features of the whole workspace, so that the
-/// other parts reuse this build.
+/// Runs the walk of the page, and the tests of the quick packages. `tests/Cargo.toml` asks for the features of the
+/// whole workspace, so that the other parts reuse this build.
 pub fn library_tests() -> Outcome {
-    run_tests(Effort::chosen().cargo_test().args(quick_packages().flat_map(|name| ["--package", name])))
+    let quick_tests = || {
+        let mut tests = Effort::chosen().cargo_test();
+        tests.args(quick_packages().flat_map(|name| ["--package", name]));
+        tests
+    };
+
+    // The walk's command names all packages, so that cargo compiles the page beside the others.
+    let walk = run_tests(quick_tests().args(["--package", "raft-web", "--tests", WALK]));
+    walk.and(run_tests(&mut quick_tests()))
 }
 
 /// Runs the tests of all other packages.
 pub fn program_tests() -> Outcome {
-    run_tests(Effort::chosen().workspace_tests().args(quick_packages().flat_map(|name| ["--exclude", name])))
+    let mut tests = Effort::chosen().workspace_tests();
+    run_tests(tests.args(quick_packages().flat_map(|name| ["--exclude", name])).args(["--", "--skip", WALK]))
 }
 
 /// Provides Python, in which the tests of `raftlab` write their small programs.

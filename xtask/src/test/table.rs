@@ -45,7 +45,7 @@ const CHROMIUM: Requirement = node::require_chromium;
 pub static PARTS: [Part; 23] = {
     use Stage::{Alone, ByName, Dist, OnDist, Quick, Source};
     [
-        part("libraries", Quick, &[], native::library_tests, "the tests of the libraries, `tests/it` and `xtask`"),
+        part("libraries", Quick, &[], native::library_tests, "the tests of the libraries, `tests/it` and `xtask`, and the walk of the page"),
         part("page", Quick, &[CHROMIUM], browser::page, "the main paths in Chromium, on the build of `serve`"),
         part("format", Source, &[], format::check, "the Rust code is formatted"),
         part("scripts", Source, &[node::require], scripts::check, "JavaScript and CSS pass Biome and `tsc`"),
