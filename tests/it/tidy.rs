@@ -266,6 +266,25 @@ fn the_state_of_the_page_has_no_views() {
     nothing(with_views.map(|(path, _)| format!("{path}: a shared view belongs in web/src/components")).collect());
 }
 
+/// The tests run the real state, so all that it asks of a browser goes through `web/src/host`.
+#[test]
+fn the_state_of_the_page_names_no_browser() {
+    let forbidden = ["target_arch", "wasm_bindgen", "web_sys", "js_sys", "leptos", "crate::dom"];
+    let mut found = Vec::new();
+    for (path, text) in files("web/src/state", &[".rs"]) {
+        let lines = code(&text).filter(|(_, line)| forbidden.iter().any(|word| line.contains(word)));
+        found.extend(lines.map(|(number, line)| format!("{path}:{number}: {line}")));
+    }
+    nothing(found);
+}
+
+#[test]
+fn the_state_of_the_page_is_grouped_by_subject() {
+    let paths = files("web/src/state", &[".rs"]).into_iter().map(|(path, _)| path);
+    let at_top: Vec<String> = paths.filter(|path| !path.trim_start_matches("web/src/state/").contains('/')).collect();
+    assert!(at_top.len() <= 20, "move some of these into a group: {at_top:?}");
+}
+
 #[test]
 fn no_file_speaks_of_a_machine_or_is_left_unfinished() {
     let forbidden = ["/work/", "/root/", "/home/", "TODO", "FIXME", "dbg!("];

@@ -142,7 +142,7 @@ const fn key(
 }
 
 /// The table.
-pub const KEYS: [Key; 50] = [
+pub const KEYS: &[Key] = &[
     key(&[" "], &["Space"], Command::Play, "play or pause"),
     key(&["ArrowRight"], &["→"], Command::StepForward, "one event forward"),
     key(&["ArrowLeft"], &["←"], Command::StepBack, "one event back"),
@@ -302,7 +302,7 @@ mod tests {
         };
         let row = |key: &Key| format!("| {} | {} |\n", shown(key), key.words);
         let table = |keys: &[Key]| "| Key | Does |\n|---|---|\n".to_owned() + &keys.iter().map(row).collect::<String>();
-        check("interface", table(&KEYS));
+        check("interface", table(KEYS));
         check("embed", table(&RAFTSCOPE_KEYS));
     }
 

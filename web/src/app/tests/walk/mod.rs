@@ -16,6 +16,8 @@ use self::moves::{Move, Start};
 
 const SEEDS: u64 = 5_000;
 const MOVES_PER_WALK: usize = 12;
+/// The number of failures after which a test stops.
+const MAX_REPORTS: usize = 6;
 
 /// Makes the moves, and returns the first broken law or panic.
 fn failure_of(start: &Start, moves: &[Move]) -> Option<String> {
@@ -64,9 +66,6 @@ fn walk_half(remainder: u64) {
     let reports: Vec<String> = seeds.filter_map(report_of).take(MAX_REPORTS).collect();
     assert!(reports.is_empty(), "\n{}", reports.join("\n\n"));
 }
-
-/// The number of failures after which a test stops.
-const MAX_REPORTS: usize = 6;
 
 #[test]
 fn the_page_keeps_its_laws_on_walks_with_even_seeds() {
