@@ -207,7 +207,9 @@ fn only_the_painter_of_moving_parts_creates_an_element_by_its_name() {
 fn the_state_of_the_page_is_in_its_context() {
     // The rest belongs to the browser or to the module: the frames, the storage, the language, and what a panic needs.
     let is_outside = |path: &str| {
-        ["host/", "signal.rs", "dom/", "text/", "app/crash_screen.rs"].iter().any(|place| path.starts_with(&format!("web/src/{place}")))
+        ["host/", "signal.rs", "dom/", "text/", "app/crash_screen.rs"]
+            .iter()
+            .any(|place| path.starts_with(&format!("web/src/{place}")))
     };
     let has_own = |(path, source): &(String, String)| source.contains("thread_local!") && !is_outside(path);
     let paths: Vec<String> = files("web/src", &[".rs"]).into_iter().filter(has_own).map(|(path, _)| path).collect();

@@ -1,16 +1,20 @@
 //! The page of the Raft Playground.
 //!
-//! The code has one folder per feature, in layers: `dom, text < drawing < state < components < features < app`. A
-//! module imports only from layers to its left and from its own feature; `tests/it/tidy.rs` checks this.
+//! The code has one folder per feature, in layers: `host, signal, dom, text < drawing < state < components < features <
+//! app`. A module imports only from layers to its left and from its own feature; `tests/it/tidy.rs` checks this.
 //!
-//! A folder's plain data and logic are tested without a browser. Its views are compiled only for WebAssembly.
+//! Only *views*, which create or paint elements, are compiled for WebAssembly alone. The rest is *logic*, which also
+//! runs natively, on a host in memory. `app/tests` opens the real page there.
 //!
-//! - `dom`: basic widgets, animation frames, storage. [`text`]: shared sentences and their translation.
+//! - [`host`]: storage, the history, frames, the window, the focus, downloads and workers.
+//! - [`signal`]: the signals of Leptos without its views. `dom`: basic widgets. [`text`]: shared sentences and their
+//!   translation.
 //! - [`drawing`]: the data and the painting of pictures.
-//! - [`state`]: the run, the reader's selection, and actions on both.
+//! - [`state`]: the `Page`, grouped by subject: the run, the place, the workspace, the selection, stories, learning and
+//!   sharing. It names no browser.
 //! - `components`: the views that several features share and that need the state.
 //! - The features, one folder each.
-//! - `app`: the page as a whole, and the table of its panels.
+//! - [`app`]: the page as a whole, and the table of its panels.
 //!
 //! The page starts at `app::start`. Its styles, scripts and texts are in `www`.
 //!
@@ -26,8 +30,9 @@
 //!   list has no keys. `<Each>` keeps a view while its whole item is equal, and a debug build panics if the view
 //!   copies anything from the run. The views of `<Repeat>` follow what is at their position. A result that is stored
 //!   for later has `Playback::version` beside it, which no two runs share.
-//! - **Feature folders.** `view.rs` has the browser code, and `text.rs` the sentences. A feature calls another one only
-//!   by `page.dispatch(Task::…)`, which ends in one `match` in `app/tasks.rs`.
+//! - **Feature folders.** `view.rs` has the views, `text.rs` the sentences, and the other files whatever decides
+//!   something. A feature calls another one only by `page.dispatch(Task::…)`, which ends in one `match` in
+//!   `app/tasks.rs`. The logic reaches the views only by `page.ask_views(ViewTask::…)`, and through signals.
 //! - **Emphasis.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
 //!   emphasized together.
 //! - **Views** are Leptos components. `use_page()` returns the `Page` from the context, and `page.state::<T>()` the
@@ -55,7 +60,8 @@
 //!   run (`state/run/open_run.rs`), and `app/own_program.rs` fetches the program's answers.
 //! - **Chunks.** A release downloads the course, the game, the details, the diagrams and the tools on demand
 //!   (`host/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
-//!   a row in a table of `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.
+//!   a row in a table of `app/chunks.rs`, or of `view_chunks.rs` for a view. The texts of scenarios come from
+//!   `Page::shipped`.
 //! - **Files that load late** report a failure in the place of their part, with `<NotLoaded>`: the name of the
 //!   file, and *Try again*. A browser remembers a failed module by its URL, so the next attempt adds a query.
 //!   `boot.js` has a card of its own for `later.css`.
@@ -71,7 +77,8 @@
 //! - Every position at rest follows from the simulated time alone, so the page can pause, jump to any time, and export
 //!   a picture of it. Only the slide of servers to new places takes real time.
 //! - After any actions, steps back and branches, the page shows the same as a fresh load of its link.
-//!   `tests/e2e/timeline-fresh-load.test.mjs` checks this with random moves.
+//!   `app/tests/walk` checks this with random moves for the logic, and `tests/e2e/timeline-fresh-load.test.mjs` for the
+//!   views.
 //! - The work per frame is limited. A very large scenario can play slowly, but it cannot freeze the browser tab.
 //! - The page also works in a sandboxed iframe and with the policy `default-src 'none'`, where storage, clipboard,
 //!   history, workers and requests to other sites are forbidden.
