@@ -133,8 +133,12 @@ pub fn EmbedNotes() -> impl IntoView {
 pub fn ToolResults() -> impl IntoView {
     let page = use_page();
     view! {
-        <When holds=move || first_difference::is_known(page)>{TOOL_VIEWS.view(|tools| (tools.first_difference)())}</When>
-        <When holds=move || page.highlight.with(Option::is_some)>{TOOL_VIEWS.view(|tools| (tools.highlight_panel)())}</When>
+        <When holds=move || first_difference::is_known(
+            page,
+        )>{TOOL_VIEWS.view(|tools| (tools.first_difference)())}</When>
+        <When holds=move || {
+            page.highlight.with(Option::is_some)
+        }>{TOOL_VIEWS.view(|tools| (tools.highlight_panel)())}</When>
     }
 }
 

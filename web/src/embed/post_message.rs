@@ -9,7 +9,6 @@
 use std::cell::{Cell, RefCell};
 
 use js_sys::Object;
-use leptos::prelude::*;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{MessageEvent, Window};
 use raft_core::Time;
