@@ -178,7 +178,7 @@ impl Move {
     pub fn random(start: &Start, chance: &mut Chance) -> Move {
         let is_work = chance.below(10) < if start.stays { 7 } else { 4 };
         match chance.below(if is_work { 6 } else { 20 }) {
-            0 | 1 if is_work => Move::Key(*chance.pick(MAIN_KEYS)),
+            0 | 1 if is_work => Move::Key(chance.pick::<&str>(MAIN_KEYS)),
             2 if is_work => Move::Key(chance.pick(KEYS).keys[0]),
             _ if is_work => Move::Click(Control::random(chance)),
             0..3 => Move::Follow(*chance.pick(LINKS)),
