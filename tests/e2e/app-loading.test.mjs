@@ -6,16 +6,17 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { readModule } from "../../xtask/built-page/server.mjs";
-import { pages } from "./lib/browser.mjs";
+import { axe, pages } from "./lib/browser.mjs";
 import { sample } from "./lib/effort.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { button, command, openLink, openSettings, openTab, state } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /split_(course|game|board|details|diagrams|menu|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /split_(sandbox|course|game|board|details|diagrams|menu|tools)\.wasm$|\/([\w-]+)\.json$/;
 const SANDBOX = `${SHARE_LINK}&in=tools`;
-const SMALL_FILES = ["course", "game", "board", "details", "diagrams", "menu"];
+const SMALL_FILES = ["sandbox", "course", "game", "board", "details", "diagrams", "menu"];
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
 const openPage = pages({ before, after }, { fresh: true });
@@ -25,7 +26,7 @@ const openPage = pages({ before, after }, { fresh: true });
  * those in `refused` fail while they are in this set. The tools bring the small chunks along, so these are listed only
  * if they are `counted`.
  */
-async function openCounting(t, { held = [], refused = new Set(), counted = [], ...options } = {}) {
+async function openCounting(t, { held = [], refused = new Set(), counted = [], atStart = () => {}, ...options } = {}) {
   const [fetched, gates] = [[], new Map(held.map((name) => [name, {}]))];
   for (const gate of gates.values()) gate.opened = new Promise((open) => (gate.open = open));
   const answer = async (route) => {
@@ -35,7 +36,7 @@ async function openCounting(t, { held = [], refused = new Set(), counted = [], .
     await gates.get(name)?.opened;
     await (refused.has(name) ? route.abort() : route.continue());
   };
-  const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page)]);
+  const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page), page.addInitScript(atStart)]);
   const page = await openPage(t, { prepare, ...options });
   return { page, fetched, bring: (name) => gates.get(name).open() };
 }
@@ -48,12 +49,12 @@ const ofCode = (fetched) => fetched.filter((name) => /^(course|game|board|detail
 describe("the first chunk", { skip: DRAFT }, () => {
   test("is all that the home page loads, until the visitor acts", async (t) => {
     const { page, fetched } = await openCounting(t, { counted: SMALL_FILES });
-    await page.mouse.move(640, 400, { steps: 5 });
+    await page.locator("#purpose").hover();
     await page.waitForLoadState("networkidle");
     assert.deepEqual(fetched, []);
     await button(page, "Pause").click();
     await page.locator("html[data-loaded=all]").waitFor({ state: "attached" });
-    assert.deepEqual(fetched.sort(), ["board", "course", "details", "diagrams", "game", "menu", "tools"]);
+    assert.deepEqual(fetched.sort(), ["board", "course", "details", "diagrams", "game", "menu", "sandbox", "tools"]);
   });
 
   test("comes with the scenario or chunk of the URL", async (t) => {
@@ -80,8 +81,11 @@ describe("the first chunk", { skip: DRAFT }, () => {
     const page = await openPage(t, { url: site.url(), wait: null, prepare: (fresh) => fresh.on("request", note) });
     const figure = page.locator("raft-playground");
     await figure.locator("iframe").contentFrame().getByRole("button", { name: "Start →" }).click();
+    assert.deepEqual(fetched, ["leader-crash"]);
+    // These commands leave the story.
     await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
-    assert.deepEqual(fetched.sort(), ["leader-crash"]);
+    await figure.locator("iframe").contentFrame().locator(".halt").waitFor();
+    assert.deepEqual(fetched, ["leader-crash", "sandbox"]);
   });
 
   test("marks an exercise whose link opens already solved, once the grader arrives", async (t) => {
@@ -123,8 +127,10 @@ describe("the first chunk", { skip: DRAFT }, () => {
       const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
       assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
       await hurried(page, "read");
-      assert.deepEqual(ofCode(fetched), [], name);
+      assert.deepEqual(fetched, [name]);
+      const details = page.waitForRequest(/split_details/);
       await hurried(page, "playTo", endOf(text), 4);
+      await (await details).response();
       assert.deepEqual(ofCode(fetched), ["details"], name);
       await page.close();
     }
@@ -242,6 +248,159 @@ describe("the first chunk", { skip: DRAFT }, () => {
     refused.clear();
     await button(failure(page), "Try again").click();
     await page.locator("#server-7").waitFor();
+  });
+});
+
+describe("the sandbox's chunk", { skip: DRAFT }, () => {
+  const STORY = { hash: "#demo=leader-crash&stop=1" };
+  const EMBED = { query: "?embed=1", hash: STORY.hash };
+  const experiment = (page) => page.locator(".experiment").click();
+  const focusOf = (page) => page.evaluate(() => document.activeElement.id);
+
+  test("comes beside the first one if the URL opens the sandbox, and otherwise not", async (t) => {
+    const embed = (options) => ({ query: `?embed=1${options}`, hash: "#demo=leader-crash" });
+    const sandboxes = ["#tools", SANDBOX, "#demo=leader-crash&at=1s"].map((hash) => ({ hash }));
+    sandboxes.push({ query: "?embed=1" }, ...["&view=all", "&view=ring,time", "&controls=play", "&caption=0", "&exam=1", "&like=raftscope"].map(embed));
+    const stories = [STORY, ...["", "&view=rows,legend", "&view=roles", "&inline=1&controls=0&caption=0", "&readonly=1"].map(embed)];
+
+    for (const options of [...sandboxes, ...stories]) {
+      const urls = [];
+      const note = (request) => urls.push(request.url());
+      const count = (pattern) => urls.filter((url) => pattern.test(url)).length;
+      // The page cannot ask for anything before its module is there. The chunk's shared files come first.
+      const holdModule = async (route) => {
+        if (sandboxes.includes(options)) await poll("a request for a shared file", () => count(/chunk_\d+\.wasm$/));
+        await route.continue();
+      };
+      const prepare = (page) => page.on("request", note).route(/_bg\.wasm$/, holdModule);
+      const page = await openPage(t, { ...options, prepare });
+      await state(page);
+      const layout = await page.locator(".app").getAttribute("data-layout");
+      assert.deepEqual([layout, count(/split_sandbox/)], sandboxes.includes(options) ? ["tools", 1] : ["story", 0], JSON.stringify(options));
+      await page.close();
+    }
+  });
+
+  test("is not loaded while the sandbox stands in for a story that is late", async (t) => {
+    const fetched = [];
+    const prepare = async (page) => {
+      page.on("request", (request) => fetched.push(...(LATER.exec(request.url())?.slice(1).filter(Boolean) ?? [])));
+      await page.route("**/own.raft", async (route) => {
+        await page.locator(".late-part").waitFor({ state: "attached" });
+        await route.fulfill({ body: "raft 1\nat 1ms note A.\nat 2ms note B.\n" });
+      });
+    };
+    const page = await openPage(t, { hash: "#src=own.raft", prepare });
+    await page.locator("#story-next").waitFor();
+    assert.deepEqual(fetched, []);
+  });
+
+  const signs = {
+    "the pointer rests on the way there": (page) => page.locator(".experiment").hover(),
+    "the reader opens the actions of a server": (page) => page.locator("#server-2").click(),
+  };
+  for (const [name, act] of Object.entries(signs)) {
+    test(`is fetched ahead once ${name}`, async (t) => {
+      const { page } = await openCounting(t, STORY);
+      await Promise.all([page.waitForRequest(/split_sandbox/), act(page)]);
+      assert.equal(await page.locator(".app").getAttribute("data-layout"), "story");
+    });
+  }
+
+  test("is fetched ahead once the pointer rests on the home page's action", async (t) => {
+    const { page } = await openCounting(t);
+    await Promise.all([page.waitForRequest(/split_sandbox/), page.locator(".deed-button").hover()]);
+  });
+
+  const goBack = (page) => page.evaluate(() => {
+    history.replaceState(null, "", "#tools&at=1s");
+    history.pushState(null, "", "#demo=leader-crash");
+    history.back();
+  });
+  const entries = {
+    "the home page": [{}, (page) => page.locator(".way-on").nth(3).click(), "#scrub"],
+    "a story": [STORY, experiment, "#scrub"],
+    "a lesson": [{ hash: "#lesson=old-leader&stop=3" }, (page) => page.locator(".with-tools").click(), "#scrub"],
+    "an exercise": [{ hash: "#demo=two-leaders" }, (page) => button(page, "All tools").click(), "#scrub"],
+    "the whiteboard": [{ hash: "#board" }, (page) => page.getByRole("switch", { name: "By hand" }).click(), "#scrub"],
+    "the key of the diagram": [{}, (page) => page.keyboard.press("y"), "#st-hand[d]"],
+    "the key of a presentation": [{}, (page) => page.keyboard.press(";"), "#scrub"],
+    "Back": [STORY, goBack, "#scrub"],
+    "a link to a moment": [STORY, (page) => openLink(page, `${SHARE_LINK}&at=1s`), "#scrub"],
+    "an embed's command": [EMBED, (page) => command(page, "seek", { t: 1_000_000 }), ".halt"],
+  };
+  for (const [name, [options, enter, shown]] of Object.entries(entries)) {
+    test(`leaves the picture usable while it is late after ${name}`, async (t) => {
+      const { page, bring } = await openCounting(t, { ...options, held: ["sandbox"] });
+      await enter(page);
+      await page.locator(".late-part").waitFor({ state: "attached" });
+      await loading(page).waitFor();
+
+      await command(page, "pause");
+      await page.locator("#play").press("Space");
+      await button(page, "Pause").press("Space");
+      await page.locator("#server-2").focus();
+      const { digest } = await state(page);
+
+      bring("sandbox");
+      await page.locator(shown).waitFor({ state: "attached" });
+      assert.equal(await loading(page).count(), 0);
+      assert.deepEqual([await focusOf(page), (await state(page)).digest], ["server-2", digest]);
+    });
+  }
+
+  test("shows a paused run, and what the user has opened meanwhile", async (t) => {
+    const { page, bring } = await openCounting(t, { ...STORY, held: ["sandbox"], stored: ["panel"] });
+    await experiment(page);
+    await page.locator("#server-2").press("Enter");
+    await loading(page).waitFor();
+    bring("sandbox");
+    await page.locator(".side .inspect-card[aria-label=S2]:focus").waitFor();
+    await page.locator("#scrub[aria-valuenow]").waitFor();
+    await openTab(page, "Events");
+    await page.locator("#pane li").first().waitFor();
+  });
+
+  test("opens the card of a key that was pressed meanwhile", async (t) => {
+    const { page, bring } = await openCounting(t, { ...STORY, held: ["sandbox"] });
+    await experiment(page);
+    await page.keyboard.press("x");
+    await loading(page).waitFor();
+    bring("sandbox");
+    await page.locator(".pop").waitFor();
+  });
+
+  test("says when it does not come, and offers another attempt even after Dismiss", async (t) => {
+    for (const [options, enter] of [[STORY, experiment], [EMBED, entries["an embed's command"][1]]]) {
+      const refused = new Set(["sandbox"]);
+      const { page } = await openCounting(t, { ...options, refused, allow: /ERR_FAILED/ });
+      await enter(page);
+      await button(failure(page), "Dismiss").click();
+      assert.equal(await page.locator(".picture .server").count(), 5);
+      await axe(page);
+
+      await button(page.locator(".late-part"), "Try again").click();
+      await failure(page).waitFor();
+      refused.clear();
+      await button(failure(page), "Try again").click();
+      await page.locator(".caption-place, .halt").waitFor();
+    }
+  });
+
+  function noteHeights() {
+    globalThis.heights = [];
+    addEventListener("message", ({ data }) => data?.type === "resize" && heights.push(data.height));
+  }
+
+  test("delays the height of an embed, so that the text under it moves only once", async (t) => {
+    const link = `#text=${encodeURIComponent("raft 1\nservers 3\n")}`;
+    const site = await serveSite({ "/": `<script src="${openPage.server.url("embed/v1.js")}"></script><raft-playground link="${link}"></raft-playground>` });
+    t.after(site.close);
+    const { page, bring } = await openCounting(t, { url: site.url(), wait: null, held: ["sandbox"], atStart: noteHeights });
+    await loading(page.frameLocator("iframe")).waitFor();
+    assert.deepEqual(await page.evaluate(() => heights), []);
+    bring("sandbox");
+    await page.waitForFunction(() => heights.length > 0);
   });
 });
 

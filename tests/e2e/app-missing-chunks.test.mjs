@@ -60,8 +60,12 @@ const filesOfRelease = (pattern) => readdirSync(DIST, { recursive: true }).filte
 describe("a chunk that does not come", { skip: DRAFT }, () => {
   for (const [name, [open, shown]] of Object.entries(ENTRIES)) {
     test(`leaves the page usable after ${name}, and comes after a retry`, async (t) => {
-      const network = { answer: FAULTS.late };
+      // The first action brings the sandbox's chunk. `app-loading.test.mjs` has the faults of that one.
+      const network = { answer: (route) => route.continue() };
       const page = await openHome(t, network);
+      await page.locator(".deed-button").hover();
+      await page.waitForResponse(/split_sandbox/);
+      network.answer = FAULTS.late;
       const play = page.locator(".play").first();
       await command(page, "seek", { t: 1_000_000 });
       await button(page, "Write x=2").click();

@@ -107,6 +107,8 @@ const SEEK_ROWS = ["the seek, and all that is shown of it made anew", "with styl
 const WAYS_IN = {
   "first visit": {},
   "share link": { hash: SHARE_LINK },
+  sandbox: { hash: "#tools" },
+  "link to a moment": { hash: `${SHARE_LINK}&at=1s` },
   figure: { query: "?embed=1", hash: "#demo=figure-8" },
   lesson: { hash: "#lesson=first-election" },
 };

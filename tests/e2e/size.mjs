@@ -22,10 +22,13 @@ async function inspect(page) {
 }
 
 /**
- * The limit of a link, an embed and the home page. It stays: a new feature goes into a later chunk. The other sizes are
- * only reported.
+ * The limit of a story's link and its default embed. It stays, like the next two: a new feature goes into a later chunk.
+ * The other sizes are only reported.
  */
-const OF_LINK = 1_000_000;
+const OF_STORY = 965_000;
+
+/** The limit of the home page. */
+const OF_HOME = 1_000_000;
 
 /** The limit of an embed with the charts of a load, which come in a chunk of their own. */
 const OF_CHART = 1_300_000;
@@ -44,13 +47,16 @@ const chartOf = (options) => iframeOf(author.url(`?embed=1&${options}#text=${LOA
 const showCharts = (page) => page.frameLocator("iframe").locator(".load-charts").waitFor({ timeout: 60_000 });
 
 const WAYS = [
-  { name: "the home page", limit: OF_LINK, act: (page) => hurried(page, "frames", 20) },
-  { name: "a share link", limit: OF_LINK, hash: SHARE_LINK, act: read },
-  { name: "a link to the longest scenario", limit: OF_LINK, hash: `#demo=${demo}`, act: read },
+  { name: "the home page", limit: OF_HOME, act: (page) => hurried(page, "frames", 20) },
+  { name: "a share link", limit: OF_STORY, hash: SHARE_LINK, act: read },
+  { name: "a link to the longest scenario", limit: OF_STORY, hash: `#demo=${demo}`, act: read },
   // The sandbox fetches its cards after its first picture.
   { name: "the same, played on in the sandbox", hash: `#demo=${demo}`, act: play(demo) },
-  { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
-  { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
+  { name: "a link to a moment, until its first picture", hash: `#demo=${demo}&at=1s`, act: read, untilMount: true },
+  { name: "two iframes", limit: OF_STORY, snippet: iframe.repeat(2), act: inEmbeds(read) },
+  { name: "two components", limit: OF_STORY, snippet: component.repeat(2), act: inEmbeds(read) },
+  { name: "the same, played on in the sandbox", snippet: component.repeat(2) },
+  { name: "two iframes with all parts", snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
   { name: "an inline chart", limit: OF_CHART, snippet: chartOf("view=charts&inline=1"), act: showCharts },
   { name: "an embed with the cluster and its charts", limit: OF_CHART, snippet: chartOf("charts=1"), act: showCharts },
   { name: "an embedded trial", snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
@@ -66,35 +72,49 @@ for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit);
 await browser.close();
 
 /** Returns the files of a way. The server counts them, so that those of a service worker count, too. */
-async function fetchedBy({ hash, snippet, act = playEmbeds, serviceWorkers = "allow" }) {
+async function fetchedBy({ hash, snippet, act = inEmbeds(play(demo)), serviceWorkers = "allow", untilMount = false }) {
   const paths = [];
   const server = await servePage({ prefix: "/", cached: Boolean(snippet), missing: (path) => void paths.push(path) });
   const site = snippet && (await serveSite({ "/": notes(snippet.replaceAll(author.origin, server.origin)) }));
   const place = site ? { url: site.url(), wait: null } : { hash };
-  const { page, problems, close } = await open(browser, server, { ...place, prepare: hurry, context: { serviceWorkers } });
+  const prepare = (page) => Promise.all([hurry(page), page.addInitScript(noteFilesAtMount)]);
+  const { page, problems, close } = await open(browser, server, { ...place, prepare, context: { serviceWorkers } });
   await act(page);
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);
   // A browser without a window fetches no icon; all others do, except for an iframe.
   const icon = !site && await page.locator("link[rel~=icon]").evaluate((link) => new URL(link.href).pathname);
+  const atMount = untilMount && (await page.evaluate(() => filesAtMount));
   const found = await problems();
   await close();
   await server.close();
   await site?.close();
   if (found.length > 0) throw new Error(found.join("\n"));
-  const counted = [...paths.filter((path) => path !== icon), ...(icon ? [icon] : [])];
+  const counted = [...(atMount || paths).filter((path) => path !== icon), ...(icon ? [icon] : [])];
   return counted.map((path) => path.slice(1) || "index.html");
 }
 
-/** Plays both embeds of a page to their end. */
-async function playEmbeds(page) {
+/** Runs in the page, and notes the paths of the files that have arrived when it mounts. */
+function noteFilesAtMount() {
+  addEventListener("raft-mount", () => {
+    const files = [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
+    globalThis.filesAtMount = files.map((url) => new URL(url).pathname);
+  });
+}
+
+/** Returns the function that does something in both embeds of a page. */
+function inEmbeds(act) {
+  return (page) => visitEmbeds(page, act);
+}
+
+async function visitEmbeds(page, act) {
   // An embed obeys only its parent, which therefore returns the reader's commands and their replies.
   await page.evaluate(() => addEventListener("message", ({ data, source }) => data.id && source.postMessage(data, "*")));
   for (const place of [0, 1]) {
     await page.locator("body > :is(iframe, raft-playground)").nth(place).evaluate((embed) => embed.scrollIntoView());
     const frame = await (await page.locator("iframe").nth(place).elementHandle()).contentFrame();
     await frame.locator("html[data-boot=ready]").waitFor({ state: "attached" });
-    await play(demo)(frame);
+    await act(frame);
   }
 }
 

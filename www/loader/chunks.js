@@ -2,6 +2,7 @@
 // with those of wasm-bindgen and `wasm_split`. `web/src/host/loading.rs` is the other side.
 
 import { abortDownloads, download, downloadModule, moduleResponse } from "./downloads.js";
+import { opensSandbox, SANDBOX_BUTTONS } from "./sandbox.js";
 import { createWaiting, PATIENCE } from "./waiting.js";
 
 /**
@@ -39,6 +40,16 @@ const TOOL_BUTTONS =
 /** A pointer or the focus that rests on a button for this many milliseconds is not just passing. */
 const REST_TIME = 300;
 
+/** The milliseconds for which the first picture waits for the parts around it. On a fast line, all appear together. */
+const SANDBOX_PATIENCE = 100;
+
+/**
+ * Waits for a result, but not longer than this.
+ * @param {number} milliseconds
+ * @param {unknown} result
+ */
+const atMost = (milliseconds, result) => Promise.race([result, new Promise((end) => setTimeout(end, milliseconds))]);
+
 /**
  * Loads what the URL needs, and mounts the page.
  * @param {Host} host
@@ -48,7 +59,8 @@ export async function startRelease(host, page) {
   /** @type {import("./downloads.js").Load} */
   const load = (file, options) => host.load(host.folder + file, options);
   const instantiate = () => page.initialise({ module_or_path: moduleResponse(FIRST_FILE) });
-  const instantiated = downloadModule(load, FIRST_FILE).then(instantiate);
+  const firstFile = downloadModule(load, FIRST_FILE);
+  const instantiated = firstFile.then(instantiate);
 
   /** @param {string} name */
   const comesWithTools = (name) => name !== "tools" && !(host.embed && name === "diagrams");
@@ -88,18 +100,44 @@ export async function startRelease(host, page) {
     const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
     if (kind) return kind === "demo" ? loadScenario(name) : loadChunk(kind === "lesson" ? "course" : "game");
   }
+
+  // The first picture needs none of the sandbox's files, so they must not take its bandwidth. The shared ones are small
+  // but many, and their round trips pass beside the first file. The large one follows while that is compiled.
+  async function preloadSandbox() {
+    const shared = (page.files.sandbox ?? []).filter((file) => file.startsWith("chunk_"));
+    await Promise.all([
+      ...shared.map((file) => downloadModule(load, file)),
+      firstFile.then(() => loadChunk("sandbox")),
+    ]);
+  }
+  const sandboxPreloaded = opensSandbox(location, host.embed) && preloadSandbox().catch(() => {});
+
   const hasDiagram = host.embed && /[?&]view=(roles|time)(&|$)/.test(location.search);
   const preloaded = Promise.all([preload(), hasDiagram && loadChunk("diagrams")]).catch(() => host.reloadIfOutdated());
   await Promise.all([instantiated, host.prepared]);
-  await Promise.race([preloaded, new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
+  await Promise.all([atMost(PATIENCE, preloaded), atMost(SANDBOX_PATIENCE, sandboxPreloaded)]);
+
+  /**
+   * Loads a chunk for which nobody waits. Whoever needs it later gets the message about a failure.
+   * @param {string} name
+   */
+  const prefetch = (name) => loadChunk(name).catch(() => {});
+  const prefetchSandbox = () => savesData() || prefetch("sandbox");
+
+  /** @param {string} name */
+  async function loadCode(name) {
+    // In the sandbox, a card or a command may move the focus into the side panel, so that must be there first.
+    await Promise.all([loadChunk(name), document.querySelector(".workspace .late-part") && loadChunk("sandbox")]);
+    // The actions in a server's menu lead to the sandbox.
+    if (name === "menu") prefetchSandbox();
+  }
 
   const waiting = createWaiting(host, abortDownloads);
   waiting.onChange(host.holdCommandsWhile(() => waiting.has("scenario")));
   /** @type {Record<string, (first: string, then: () => void) => unknown>} */
   const raftLoader = {
-    code: (name, then) => waiting.add("code", () => loadChunk(name), then),
-    // Whoever needs the chunk later gets the message about a failure.
-    prefetch: (name) => loadChunk(name).catch(() => {}),
+    code: (name, then) => waiting.add("code", () => loadCode(name), then),
+    prefetch,
     codeToOpen: (name, then) => waiting.add("scenario", () => loadChunk(name), then),
     scenario: (name, then) => waiting.add("scenario", () => loadScenario(name), then),
     afterCode: (then) => waiting.after("code", then),
@@ -108,8 +146,8 @@ export async function startRelease(host, page) {
     text: (name) => scenarioTexts.get(name),
   };
   Object.assign(globalThis, { raftLoader });
-  // Whoever needs the tools later gets the message about a failure.
-  if (!host.embed) onIntent(() => loadChunk("tools").catch(() => {}));
+  if (!host.embed) onIntent(() => prefetch("tools"));
+  onRest(SANDBOX_BUTTONS, prefetchSandbox);
   onDrawing(host.keepOffline);
   // The still has the same ids as the page, so it must leave first.
   dispatchEvent(new Event("raft-mount"));
@@ -142,16 +180,26 @@ function onDrawing(then) {
 }
 
 /**
+ * Calls a function when the pointer or the focus rests on one of these elements.
+ * @param {string} selector
+ * @param {() => unknown} then
+ */
+function onRest(selector, then) {
+  /** @param {Event} event */
+  const rest = ({ target }) => {
+    const button = target instanceof Element && target.closest(selector);
+    if (button) setTimeout(() => button.matches(":hover, :focus-within") && then(), REST_TIME);
+  };
+  for (const type of ["pointerover", "focusin"]) addEventListener(type, rest, { capture: true, passive: true });
+}
+
+/**
  * Calls a function when the user is likely to need the tools soon. They also bring the offline copy.
  * @param {() => unknown} prefetch
  */
 function onIntent(prefetch) {
   const isGuided = () => /^#(lesson|level)=/.test(location.hash);
-  /** @param {Event} event */
-  const rest = ({ target }) => {
-    const button = !isGuided() && target instanceof Element && target.closest(TOOL_BUTTONS);
-    if (button) setTimeout(() => button.matches(":hover, :focus-within") && prefetch(), REST_TIME);
-  };
+  onRest(TOOL_BUTTONS, () => isGuided() || prefetch());
   // A visitor who acts on the home page is exploring, unless the action opens a lesson or a level.
   /** @param {Event} event */
   const act = ({ target }) => {
@@ -160,7 +208,7 @@ function onIntent(prefetch) {
       return;
     if (location.hash.length <= 1 && !savesData()) setTimeout(() => isGuided() || prefetch(), REST_TIME);
   };
-  const signs = { pointerover: rest, focusin: rest, click: act, keydown: act, appinstalled: prefetch };
+  const signs = { click: act, keydown: act, appinstalled: prefetch };
   for (const [type, listener] of Object.entries(signs)) {
     addEventListener(type, listener, { capture: true, passive: true });
   }

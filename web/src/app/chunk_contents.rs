@@ -5,9 +5,12 @@
 use raft_library::recognition::recognise;
 use raft_library::trials::Trial;
 
-use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
+use super::chunks::{
+    COURSE, Course, DETAILS, Details, EVENT_LINES, EventLines, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard,
+};
 use super::{commands, overlays, own_program, tasks, url};
 use crate::controls::random_faults;
+use crate::event_list::visible_lines;
 use crate::host::loading::split_functions;
 use crate::saved::store;
 use crate::whiteboard::session::StoryStore;
@@ -30,6 +33,12 @@ split_functions! {
         follow_program = own_program::follow;
         follow_faults = random_faults::follow;
         follow_story = |page| whiteboard::sandbox::follow(page, STORY_STORE);
+    }
+}
+
+split_functions! {
+    EVENT_LINES: EventLines {
+        follow = visible_lines::follow;
     }
 }
 
@@ -68,6 +77,7 @@ split_functions! {
 /// Links all tables of the logic, for a page without views.
 #[cfg(test)]
 pub(super) fn link_logic() {
+    EventLines::link();
     Course::link();
     course::chunks::CourseCards::link();
     crate::exercise::chunks::ExerciseWork::link();

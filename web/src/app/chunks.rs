@@ -19,8 +19,8 @@ use raft_sim_scenario::text::Text;
 
 use crate::host::loading::split_points;
 use crate::state::keymap::Command;
-use crate::state::page::Page;
 use crate::state::page::tasks::Task;
+use crate::state::page::{Model, Page};
 use crate::state::place::activity::ShownAnswer;
 
 split_points! {
@@ -41,6 +41,13 @@ split_points! {
         // The number is the real time of the frame in microseconds.
         follow_faults: fn(Page, u64);
         follow_story: fn(Page);
+    }
+}
+
+split_points! {
+    /// The lines of the event list. An exercise shows the latest one, so the course's chunk brings them too.
+    pub(super) static EVENT_LINES: EventLines in Sandbox {
+        follow: fn(&Model, Page, bool, u64);
     }
 }
 

@@ -11,6 +11,7 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::web_sys::{MutationObserver, MutationObserverInit};
 
+use super::sandbox_chunk::SANDBOX;
 use crate::dom::browser;
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::painter::fact_of;
@@ -34,6 +35,13 @@ pub fn find(model: &mut Model, page: Page, recomputes: bool) {
 /// Emphasizes what [`find`] has found. Call it after the pictures are painted.
 pub fn apply(model: &mut Model, page: Page, diagram: Option<&Frame>, recomputes: bool) {
     mark_elements(&model.emphasis);
+    if let Some(sandbox) = SANDBOX.get() {
+        (sandbox.emphasize)(model, page, diagram, recomputes);
+    }
+}
+
+/// Emphasizes it in the space-time diagram, and marks the causes of a selected event.
+pub(super) fn apply_to_diagram(model: &mut Model, page: Page, diagram: Option<&Frame>, recomputes: bool) {
     if let Some(frame) = diagram {
         spacetime::emphasis::paint(model, frame);
         let Model { playback, painter, emphasis, .. } = model;

@@ -7,16 +7,16 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
 
+use super::sandbox_chunk::SANDBOX;
 use super::view_chunks::{DIAGRAMS, TOOL_VIEWS};
 use super::{crash_screen, emphasis};
 use crate::drawing::geometry::scrub;
 use crate::drawing::screen::Pass;
-use crate::inspector::clients_view;
 use crate::state::page::{Model, Page};
 use crate::state::playback::{CoverPhase, Playback};
 use crate::state::run::turns::{RenderPart, RenderPlan, take_if_due};
 use crate::text::common;
-use crate::timeline::{scrubber, seek_progress};
+use crate::timeline::seek_progress;
 use crate::{cluster_view, highlights, spacetime};
 
 /// Paints the parts whose turn it is.
@@ -31,9 +31,11 @@ pub fn paint(model: &mut Model, page: Page, plan: RenderPlan) {
         // A new text lays out the whole page again, and nobody reads sixty times per second.
         model.painter.say("clock", Text::verbatim(common::moment(model.playback.goal_or_now())));
     }
-    if plan.draws(RenderPart::Diagram) {
+    if let Some(sandbox) = SANDBOX.get()
+        && plan.draws(RenderPart::Diagram)
+    {
         let span = scrub::span(model.playback.end());
-        scrubber::paint(page, &mut model.painter, &model.playback, span, plan.updates_descriptions);
+        (sandbox.paint_scrub_bar)(page, &mut model.painter, &model.playback, span, plan.updates_descriptions);
     }
     remember_for_crash(&model.playback, model.playback.now(), plan.is_forced);
 }
@@ -61,10 +63,10 @@ fn draw_pictures(model: &mut Model, page: Page, plan: RenderPlan) {
 
     let diagram = spacetime::view::shown_frame(page, &model.playback);
     if let Some(diagram) = &diagram
+        && let Some(sandbox) = SANDBOX.get()
         && plan.draws(RenderPart::Diagram)
     {
-        spacetime::view::paint(page, &mut model.painter, &model.playback, plan.updates_descriptions);
-        clients_view::paint(page, &mut model.painter, &model.playback, diagram);
+        (sandbox.paint_diagram)(model, page, diagram, plan.updates_descriptions);
     }
 
     // The tokens of the roles can be the servers' controls, whose states the cluster's painting writes.

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
+use super::sandbox_chunk::SANDBOX;
 use crate::cluster_view::view::{NEAR_MESSAGE, message_under, refusal_under};
 use crate::cluster_view::{log_keys, wall_gesture};
 use crate::dom::browser::{self, closest};
@@ -210,7 +211,8 @@ fn fact_under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> O
         return message.map(Fact::Message).or(of_element);
     }
     if let Some(diagram) = closest(target, "#st") {
-        return of_element.or_else(|| page.with(|model| fact_in_diagram(page, model, pointer_in(diagram))));
+        return of_element
+            .or_else(|| page.with(|model| (SANDBOX.get()?.fact_in_diagram)(page, model, pointer_in(diagram))));
     }
     of_element
 }
@@ -234,7 +236,8 @@ fn point_at_link(page: Page, link: Option<Link>) {
     }
 }
 
-fn fact_in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
+/// Returns the fact at a point of the space-time diagram.
+pub(super) fn fact_in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
     let playback = &model.playback;
     let listed = &playback.history.listed[..playback.history.current(playback.record_count())];
     at(point, &spacetime::view::current_frame(page, playback), playback.world(), playback.records(), listed)

@@ -7,7 +7,7 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::cards::CardPlace;
 use super::main_area::PictureArea;
-use super::text as texts;
+use super::{sandbox_chunk, text as texts};
 use crate::components::place_link::PlaceLink;
 use crate::course::next_step_view::{self, HintSentence, TourButton};
 use crate::dom::flow::When;
@@ -16,7 +16,6 @@ use crate::saved::offer_view::ContinueButton;
 use crate::state::learning::chapter_link;
 use crate::state::page::{Page, use_page};
 use crate::text::language::t;
-use crate::timeline::scrubber::ScrubBar;
 use crate::timeline::transport::{BackButton, ForwardButton, PlayButton};
 
 /// The parts of the home page below the header.
@@ -59,7 +58,7 @@ fn Demonstration() -> impl IntoView {
                 <When holds=move || page.tried.get().any()>
                     <div>
                         <BackButton />
-                        <ScrubBar />
+                        {sandbox_chunk::part(|sandbox| sandbox.scrub_bar)}
                         <ForwardButton />
                     </div>
                 </When>

@@ -5,10 +5,11 @@
 use leptos::prelude::*;
 
 use super::bars::OpenCard;
-use super::chunks::{Course, Details, Game, Tools, Whiteboard};
+use super::chunks::{Course, Details, EventLines, Game, Tools, Whiteboard};
 use super::diagrams::{self, DiagramAlone};
 use super::dialogs::OpenDialog;
 use super::embed_dashboard::EmbedDashboard;
+use super::sandbox_chunk::Sandbox;
 use super::view_chunks::{
     CHARTS, COURSE_VIEWS, Charts, CourseViews, DETAIL_VIEWS, DIAGRAMS, DetailViews, Diagrams, GAME_VIEWS, GameViews,
     TOOL_VIEWS, ToolViews, WHITEBOARD_VIEWS, WhiteboardViews,
@@ -122,7 +123,8 @@ macro_rules! chunks {
 }
 
 chunks! {
-    course: Course, CourseViews, CourseCards, ExerciseWork, ExerciseCards;
+    sandbox: Sandbox, EventLines;
+    course: Course, CourseViews, CourseCards, ExerciseWork, ExerciseCards, EventLines;
     game: Game, GameViews;
     board: Whiteboard, WhiteboardViews;
     details: Details, DetailViews, GlossaryCards;

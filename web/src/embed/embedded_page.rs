@@ -67,6 +67,11 @@ pub fn report_height(page: Page) {
 
 /// Returns true once everything that decides the height is there, so that the text under the embed moves only once.
 fn is_complete(page: Page) -> bool {
+    // The caption comes with the sandbox's chunk.
+    if page.layout.get_untracked() == Layout::Tools && browser::find(".late-part").is_some() {
+        return false;
+    }
+
     let wants_dashboard = page.embed_options.has_dashboard() || untrack(|| page.trial()).is_some();
     if wants_dashboard && page.layout.get_untracked() == Layout::Tools {
         return browser::find(".dashboard-content").is_some() && !page.read(Playback::is_seeking) && !is_opening();

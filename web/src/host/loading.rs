@@ -19,6 +19,8 @@ use crate::signal::*;
 /// A part of the code that loads on demand. `app/view_chunk_contents.rs` lists the tables of each.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Chunk {
+    /// The parts of the sandbox around its picture, and the scrub bar.
+    Sandbox,
     /// The lessons with their texts, exercises, and the course "Write Raft".
     Course,
     /// The game with its levels.
@@ -42,6 +44,7 @@ impl Chunk {
     /// Returns its name in the loader.
     pub fn name(self) -> &'static str {
         match self {
+            Chunk::Sandbox => "sandbox",
             Chunk::Course => "course",
             Chunk::Game => "game",
             Chunk::Whiteboard => "board",

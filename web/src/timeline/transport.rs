@@ -4,7 +4,6 @@ use leptos::html;
 use leptos::prelude::*;
 use raft_sim_scenario::text;
 
-use super::scrubber::ScrubBar;
 use crate::components::mode_switch::ModeSwitch;
 use crate::components::place_link::BackToStoryLink;
 use crate::dom::flow::{Repeat, When};
@@ -18,7 +17,7 @@ use crate::text::language::t;
 
 /// The control bar. Its children are the buttons at its end.
 #[component]
-pub fn ControlBar(children: Children) -> impl IntoView {
+pub fn ControlBar(scrub_bar: fn() -> AnyView, children: Children) -> impl IntoView {
     let page = use_page();
     let has = |control| page.embed_options.has(control);
     // An embed with the full scrub bar needs no small one.
@@ -30,7 +29,7 @@ pub fn ControlBar(children: Children) -> impl IntoView {
             {has(Control::Play).then(|| view! { <PlayButton /> })}
             {has(Control::Step).then(|| view! { <ForwardButton /> })}
             {has(Control::Clock).then(|| view! { <span class="clock" id="clock" /> })}
-            {has_slim_bar.then(|| view! { <ScrubBar /> })}
+            {has_slim_bar.then(scrub_bar)}
             {has(Control::Speed).then(|| view! { <SpeedChoice /> })}
             {(page.is_embed && has(Control::Next)).then(|| view! { <NextListedEventButton /> })}
             {(!has_slim_bar).then(|| view! { <span class="space" /> })}

@@ -11,32 +11,35 @@ use super::bars::Controls;
 use super::chunks::DETAILS;
 use super::header::PageHeader;
 use super::main_area::MainArea;
-use super::side_column::SideColumn;
+use super::sandbox_chunk::{part, part_or_retry};
 use crate::cluster_view::menu::MENU;
 use crate::dom::browser;
 use crate::state::page::use_page;
 use crate::state::place::activity::Layout;
 use crate::state::workspace::{PanelPlace, WindowShape, Workspace};
 use caption_place::CaptionPlace;
-use time_place::TimePlace;
+pub(super) use time_place::TimePlace;
 
 /// The places of the sandbox.
 #[component]
 pub fn WorkspaceParts() -> impl IntoView {
-    let page = use_page();
-    DETAILS.prefetch();
-    MENU.prefetch();
-    let is_violation_new = violation::follow(page);
-
     view! {
         <PageHeader layout=Layout::Tools />
-        <MainArea>
-            <CaptionPlace is_violation_new />
-        </MainArea>
-        <SideColumn />
-        <TimePlace />
+        <MainArea>{part_or_retry(|sandbox| sandbox.caption_place)}</MainArea>
+        {part(|sandbox| sandbox.side_column)}
+        {part(|sandbox| sandbox.time_place)}
         <Controls />
     }
+}
+
+/// Returns the place under the picture.
+pub(super) fn caption_place() -> AnyView {
+    // The cards are fetched only now, so that they do not slow down the sandbox's own chunk.
+    DETAILS.prefetch();
+    MENU.prefetch();
+
+    let is_violation_new = violation::follow(use_page());
+    view! { <CaptionPlace is_violation_new /> }.into_any()
 }
 
 /// Writes the attributes from which the style sheet sizes the places.
