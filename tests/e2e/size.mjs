@@ -52,7 +52,6 @@ const WAYS = [
   { name: "a link to the longest scenario", limit: OF_STORY, hash: `#demo=${demo}`, act: read },
   // The sandbox fetches its cards after its first picture.
   { name: "the same, played on in the sandbox", hash: `#demo=${demo}`, act: play(demo) },
-  { name: "a link to a moment, until its first picture", hash: `#demo=${demo}&at=1s`, act: read, untilMount: true },
   { name: "two iframes", limit: OF_STORY, snippet: iframe.repeat(2), act: inEmbeds(read) },
   { name: "two components", limit: OF_STORY, snippet: component.repeat(2), act: inEmbeds(read) },
   { name: "the same, played on in the sandbox", snippet: component.repeat(2) },
@@ -72,34 +71,24 @@ for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit);
 await browser.close();
 
 /** Returns the files of a way. The server counts them, so that those of a service worker count, too. */
-async function fetchedBy({ hash, snippet, act = inEmbeds(play(demo)), serviceWorkers = "allow", untilMount = false }) {
+async function fetchedBy({ hash, snippet, act = inEmbeds(play(demo)), serviceWorkers = "allow" }) {
   const paths = [];
   const server = await servePage({ prefix: "/", cached: Boolean(snippet), missing: (path) => void paths.push(path) });
   const site = snippet && (await serveSite({ "/": notes(snippet.replaceAll(author.origin, server.origin)) }));
   const place = site ? { url: site.url(), wait: null } : { hash };
-  const prepare = (page) => Promise.all([hurry(page), page.addInitScript(noteFilesAtMount)]);
-  const { page, problems, close } = await open(browser, server, { ...place, prepare, context: { serviceWorkers } });
+  const { page, problems, close } = await open(browser, server, { ...place, prepare: hurry, context: { serviceWorkers } });
   await act(page);
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);
   // A browser without a window fetches no icon; all others do, except for an iframe.
   const icon = !site && await page.locator("link[rel~=icon]").evaluate((link) => new URL(link.href).pathname);
-  const atMount = untilMount && (await page.evaluate(() => filesAtMount));
   const found = await problems();
   await close();
   await server.close();
   await site?.close();
   if (found.length > 0) throw new Error(found.join("\n"));
-  const counted = [...(atMount || paths).filter((path) => path !== icon), ...(icon ? [icon] : [])];
+  const counted = [...paths.filter((path) => path !== icon), ...(icon ? [icon] : [])];
   return counted.map((path) => path.slice(1) || "index.html");
-}
-
-/** Runs in the page, and notes the paths of the files that have arrived when it mounts. */
-function noteFilesAtMount() {
-  addEventListener("raft-mount", () => {
-    const files = [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
-    globalThis.filesAtMount = files.map((url) => new URL(url).pathname);
-  });
 }
 
 /** Returns the function that does something in both embeds of a page. */

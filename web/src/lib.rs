@@ -58,10 +58,10 @@
 //!   an interpreter.
 //! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. They are a part of the open
 //!   run (`state/run/open_run.rs`), and `app/own_program.rs` fetches the program's answers.
-//! - **Chunks.** A release downloads the course, the game, the details, the diagrams and the tools on demand
-//!   (`host/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
-//!   a row in a table of `app/chunks.rs`, or of `view_chunks.rs` for a view. The texts of scenarios come from
-//!   `Page::shipped`.
+//! - **Chunks.** A release downloads the sandbox's parts, the course, the game, the details, the diagrams and the tools
+//!   on demand (`host/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry
+//!   point needs a row in a table of `app/chunks.rs`, or of `view_chunks.rs` or `sandbox_chunk.rs` for a view. The
+//!   texts of scenarios come from `Page::shipped`.
 //! - **Files that load late** report a failure in the place of their part, with `<NotLoaded>`: the name of the
 //!   file, and *Try again*. A browser remembers a failed module by its URL, so the next attempt adds a query.
 //!   `boot.js` has a card of its own for `later.css`.

@@ -40,8 +40,8 @@ const TOOL_BUTTONS =
 /** A pointer or the focus that rests on a button for this many milliseconds is not just passing. */
 const REST_TIME = 300;
 
-/** The milliseconds for which the first picture waits for the parts around it. On a fast line, all appear together. */
-const SANDBOX_PATIENCE = 100;
+/** The longest time in which a fast line brings the first file, and then the sandbox's chunk, in milliseconds. */
+const FAST_DOWNLOAD = 1500;
 
 /**
  * Waits for a result, but not longer than this.
@@ -59,6 +59,7 @@ export async function startRelease(host, page) {
   /** @type {import("./downloads.js").Load} */
   const load = (file, options) => host.load(host.folder + file, options);
   const instantiate = () => page.initialise({ module_or_path: moduleResponse(FIRST_FILE) });
+  const startedAt = performance.now();
   const firstFile = downloadModule(load, FIRST_FILE);
   const instantiated = firstFile.then(instantiate);
 
@@ -114,8 +115,14 @@ export async function startRelease(host, page) {
 
   const hasDiagram = host.embed && /[?&]view=(roles|time)(&|$)/.test(location.search);
   const preloaded = Promise.all([preload(), hasDiagram && loadChunk("diagrams")]).catch(() => host.reloadIfOutdated());
-  await Promise.all([instantiated, host.prepared]);
-  await Promise.all([atMost(PATIENCE, preloaded), atMost(SANDBOX_PATIENCE, sandboxPreloaded)]);
+  const downloadTime = firstFile.then(() => performance.now() - startedAt);
+  const [isFastLine] = await Promise.all([
+    downloadTime.then((time) => time < FAST_DOWNLOAD),
+    instantiated,
+    host.prepared,
+  ]);
+  // On a fast line, the sandbox appears whole. On a slow one, its picture does not wait for the parts around it.
+  await Promise.all([atMost(PATIENCE, preloaded), isFastLine && atMost(FAST_DOWNLOAD, sandboxPreloaded)]);
 
   /**
    * Loads a chunk for which nobody waits. Whoever needs it later gets the message about a failure.
