@@ -16,6 +16,8 @@ import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.
 
 const LATER = /split_(sandbox|course|game|board|details|diagrams|menu|tools)\.wasm$|\/([\w-]+)\.json$/;
 const SANDBOX = `${SHARE_LINK}&in=tools`;
+/** The story of the library from which that link comes. Its file tells which of the link's texts it has supplied. */
+const SHARED = "leader-crash";
 const SMALL_FILES = ["sandbox", "course", "game", "board", "details", "diagrams", "menu"];
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
@@ -59,7 +61,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
 
   test("comes with the scenario or chunk of the URL", async (t) => {
     const ways = [
-      [{ hash: SHARE_LINK }, []],
+      [{ hash: SHARE_LINK }, [SHARED]],
       [{ hash: "#demo=figure-8" }, ["figure-8"]],
       [{ hash: "#lesson=terms" }, ["course"]],
       [{ hash: "#lesson=4" }, ["course"]],
@@ -127,7 +129,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
       const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
       assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
       await hurried(page, "read");
-      assert.deepEqual(fetched, [name]);
+      assert.deepEqual(fetched, [SHARED, name]);
       const details = page.waitForRequest(/split_details/);
       await hurried(page, "playTo", endOf(text), 4);
       await (await details).response();
@@ -199,7 +201,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
       await page.locator("#server-2").click();
       await page.locator(".server-actions button", { hasText: "Crash" }).first().click();
       await page.locator("#server-2", { hasText: /down|crashed/ }).waitFor();
-      assert.deepEqual(fetched, []);
+      assert.deepEqual(fetched, [SHARED]);
     });
   }
 
@@ -423,7 +425,7 @@ describe("the tools", { skip: DRAFT }, () => {
       bring("tools");
       await page.locator(shown).first().waitFor();
       assert.equal(await loading(page).count(), 0);
-      assert.deepEqual(fetched, ["tools"]);
+      assert.deepEqual(fetched, [SHARED, "tools"]);
     });
   }
 
