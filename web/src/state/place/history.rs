@@ -157,6 +157,12 @@ pub fn keep_refused_url(page: Page) {
     history(page).entry.borrow_mut().has_not_opened = true;
 }
 
+/// Returns true while the URL is one that did not open.
+#[cfg(test)]
+pub fn has_refused_url(page: Page) -> bool {
+    history(page).entry.borrow().has_not_opened
+}
+
 /// Writes the present moment into the current entry, so that Back returns to it.
 pub fn leave(page: Page) {
     let Some(entry) = writable_entry(page).filter(|entry| entry.shows_screen(page)) else { return };

@@ -8,16 +8,18 @@ use std::sync::Arc;
 use raft_sim_engine::share_link::route::Place;
 
 use super::moves::{FILE, Move, Start};
+use crate::app::chunks::COURSE;
 use crate::app::tests::seen::Script;
 use crate::app::tests::{Seen, Tab};
-use crate::exercise::current;
+use crate::exercise::{current, rule_work};
 use crate::host;
 use crate::host::loading::{self, Chunk, Purpose};
 use crate::host::memory::{Browser, Downloads, Room};
 use crate::signal::*;
 use crate::state::page::{Model, Page};
 use crate::state::place::activity::Layout;
-use crate::state::place::opening;
+use crate::state::place::navigation::Origin;
+use crate::state::place::{history, opening, screen_route};
 use crate::state::sharing::shared_run::Shared;
 use crate::whiteboard::session::UNSAVED;
 
@@ -58,13 +60,14 @@ impl Shown {
             let has_only_url = tab.browser().room.get() == Room::Forbidden;
             let is_url_behind = host::marked("data-url-behind").is_some();
             let plays_from_link = page.playing.get() && (has_only_url || host::entry_state().is_none());
+            let awaits_rule_card = rule_work::has_task(page) && COURSE.get().is_none();
+            let is_busy = opening::is_underway(page) || page.with(Model::is_seeking) || awaits_rule_card;
+            let has_chosen_moment = !page.with(|model| model.is_untouched) && !is_backdrop(page);
             Shown {
                 seen: Seen::of(page),
-                has_moment: !is_on_way && !plays_from_link && !page.with(|model| model.is_untouched),
-                is_refused: host::fragment().contains("no-such"),
-                is_between: opening::is_underway(page)
-                    || page.with(Model::is_seeking)
-                    || (has_only_url && is_url_behind),
+                has_moment: has_chosen_moment && !is_on_way && !plays_from_link,
+                is_refused: history::has_refused_url(page),
+                is_between: is_busy || (has_only_url && is_url_behind),
             }
         })
     }
@@ -97,6 +100,15 @@ impl Shown {
         }
         expect_same(&format!("{law}: the moment"), &self.seen.moment, &moment)
     }
+}
+
+/// Returns true for the unchanged home page or sandbox behind a dialog, whose link names only the dialog.
+fn is_backdrop(page: Page) -> bool {
+    let run = page.scenario();
+    let is_default_run = |origin: &Origin| {
+        Arc::ptr_eq(&origin.scenario, &run) && matches!(origin.route.place, Place::Home | Place::FreePlay)
+    };
+    screen_route::overlay(page).is_some() && page.with(|model| model.origin.as_ref().is_some_and(is_default_run))
 }
 
 /// Fails with the lines in which two values differ.

@@ -6,6 +6,7 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::{Change, Scenario, Scope, Set, parse};
 
+use crate::app::chunks::{COURSE, TOOLS};
 use crate::app::tests::{Tab, rule_exercises};
 use crate::exercise::{current, rule_work};
 use crate::host::memory::{Downloads, Room};
@@ -234,7 +235,7 @@ impl Control {
         // The controls of the tools need their chunk.
         let needs_tools = matches!(self, Control::Loss(_) | Control::Seed(_) | Control::Save | Control::OpenSaved);
         tab.act(|page| {
-            if page.dialog.get().is_none() && (!needs_tools || crate::app::chunks::TOOLS.get().is_some()) {
+            if page.dialog.get().is_none() && (!needs_tools || TOOLS.get().is_some()) {
                 self.click_in(page, page.layout.get());
             }
         });
@@ -243,7 +244,8 @@ impl Control {
     fn click_in(self, page: Page, layout: Layout) {
         let is_sandbox = layout == Layout::Tools;
         let has_branches = page.branches.get() > 0;
-        let has_rule_task = matches!(layout, Layout::Exercise | Layout::Tools) && rule_work::has_task(page);
+        let has_rule_card = matches!(layout, Layout::Exercise | Layout::Tools) && COURSE.get().is_some();
+        let has_rule_task = has_rule_card && rule_work::has_task(page);
 
         match self {
             Control::Scrub(millis) if matches!(layout, Layout::Tools | Layout::Start | Layout::Exercise) => {
