@@ -12,7 +12,7 @@ const SPLITTER: (&str, &str) = ("wasm_split_cli_support", "0.2.4");
 /// The stem of the first chunk and of its script.
 const STEM: &str = "playground";
 
-const WASM_OPT: [&str; 12] = [
+const WASM_OPT: &[&str] = &[
     "-Oz",
     // The features that `www/boot.js` checks.
     "--enable-bulk-memory",
@@ -28,6 +28,9 @@ const WASM_OPT: [&str; 12] = [
     // These passes remove repetitions that gzip removes better.
     "--skip-pass=merge-similar-functions",
     "--skip-pass=local-cse",
+    // These sections are half of a small chunk.
+    "--strip-producers",
+    "--strip-target-features",
 ];
 
 /// Returns the path of the splitter, and compiles it if it is missing.
