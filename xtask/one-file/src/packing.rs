@@ -3,7 +3,7 @@
 //! The file is compressed with gzip and written in base 91, which is shorter than base64. The digits are the characters
 //! from `#` to `~` without `<`, so that no text can end its script element.
 
-use libdeflater::{CompressionLvl, Compressor};
+use libdeflater::{CompressionLvl, Compressor, Decompressor};
 
 const BASE: u32 = 91;
 
@@ -20,6 +20,27 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 pub fn element(name: &str, media_type: &str, content: &[u8]) -> String {
     let text = base91(&gzip(content));
     format!("<script type=\"application/gzip\" data-file=\"{name}\" data-type=\"{media_type}\">{text}</script>\n")
+}
+
+/// Returns one element for many small files, which compress better together. Each has a name and its gzipped content.
+pub fn joint_element(media_type: &str, files: &[(String, Vec<u8>)]) -> Result<String, String> {
+    let mut parts = Vec::new();
+    for (name, compressed) in files {
+        parts.push((name, gunzip(compressed).ok_or(format!("{name} is not compressed with gzip"))?));
+    }
+    // Files of a similar size have most in common.
+    parts.sort_by_key(|(_, content)| content.len());
+
+    let names: Vec<String> = parts.iter().map(|(name, content)| format!("{name}:{}", content.len())).collect();
+    let joined: Vec<u8> = parts.into_iter().flat_map(|(_, content)| content).collect();
+    Ok(element(&names.join(" "), media_type, &joined))
+}
+
+fn gunzip(compressed: &[u8]) -> Option<Vec<u8>> {
+    // A gzip file ends with the length of its content.
+    let mut content = vec![0; u32::from_le_bytes(*compressed.last_chunk()?) as usize];
+    Decompressor::new().gzip_decompress(compressed, &mut content).ok()?;
+    Some(content)
 }
 
 /// Compresses a file, unless it is compressed already, as the modules of a release are.

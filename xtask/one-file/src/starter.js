@@ -31,7 +31,13 @@ async function unpack(element) {
   const bytes = bytesOf(element.textContent);
   const content = new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
   const parts = [file.startsWith("lang/") ? rows(await content.text()) : await content.arrayBuffer()];
-  unpacked.set(file, URL.createObjectURL(new Blob(parts, { type })));
+  const whole = new Blob(parts);
+  // An element with several files lists them as `NAME:LENGTH`.
+  let start = 0;
+  for (const [name, length = whole.size] of file.split(" ").map((entry) => entry.split(":"))) {
+    unpacked.set(name, URL.createObjectURL(whole.slice(start, start + Number(length), type)));
+    start += Number(length);
+  }
   element.remove();
 }
 
