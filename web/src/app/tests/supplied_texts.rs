@@ -2,6 +2,7 @@
 
 use super::Tab;
 use super::steps::*;
+use crate::app::chunks::EVENT_LINES;
 use crate::editor::Draft;
 use crate::signal::*;
 use crate::state::page::EventLine;
@@ -11,6 +12,8 @@ const OF_LIBRARY: &str = "S2 votes again, and S3 wins too";
 const OWN_WORDS: &str = "My own words.";
 
 fn event_list(tab: &Tab) -> Vec<EventLine> {
+    // The view of the list brings this chunk.
+    tab.act(|page| EVENT_LINES.with(move |_| page.repaint()));
     // The list is brief for a moment after a change.
     tab.pass(300);
     let lines = tab.read(|page| page.event_list.get().lines);
