@@ -46,6 +46,8 @@ struct Shown {
     seen: Seen,
     /// False while the run moves, and for a link that the page has not written: it starts to play when it opens.
     has_moment: bool,
+    /// True if the URL has the text of a rule's field. Otherwise the field gets the tab's latest draft.
+    has_draft: bool,
     /// True for an error in place of the URL's content.
     is_refused: bool,
     /// True if the page was on the way to another place, or to another moment.
@@ -66,6 +68,7 @@ impl Shown {
             Shown {
                 seen: Seen::of(page),
                 has_moment: has_chosen_moment && !is_on_way && !plays_from_link,
+                has_draft: page.activity().sandbox().is_some_and(|sandbox| sandbox.typed_rule.is_some()),
                 is_refused: history::has_refused_url(page),
                 is_between: is_busy || (has_only_url && is_url_behind),
             }
@@ -86,6 +89,9 @@ impl Shown {
         // A story that only the URL has gets a new id with each attempt to save it.
         if self.seen.place.saved_story.as_ref().is_some_and(|id| id.ends_with(UNSAVED)) {
             seen.place.saved_story = seen.place.saved_story.and(self.seen.place.saved_story.clone());
+        }
+        if !self.has_draft {
+            seen.place.typed_rules = seen.place.typed_rules.and(self.seen.place.typed_rules.clone());
         }
         expect_same(&format!("{law}: the place"), &self.seen.place, &seen.place)?;
         expect_same(&format!("{law}: the run"), &self.seen.run, &seen.run)?;
@@ -201,13 +207,21 @@ impl WalkedTab {
 
         let (new_entry, _) = tab.position();
         if new_entry == entry {
+            // A link lacks the branches, so the run that has them needs an entry of its own with the same URL.
+            let has_run = !before.is_refused && !before.is_between;
+            if matches!(next, Move::FollowOwnUrl) && has_run {
+                let branches = |seen: Seen| seen.run.map(|run| (run.name, run.branches));
+                return expect_same("Back can return to what was left", &branches(before.seen), &branches(tab.seen()));
+            }
             return Ok(());
         }
         // A move can take time before it leaves its place, or pass through another one.
         let is_single_step = new_entry.abs_diff(entry) == 1;
         let is_at_once =
             matches!(next, Move::Follow(_) | Move::FollowOwnUrl | Move::Type(_) | Move::Back | Move::Forward);
-        self.left.insert(entry, Shown { has_moment: before.has_moment && is_at_once, ..before });
+        // A run can play on behind a dialog, and Back only closes that.
+        let is_behind_dialog = tab.seen().place.dialog.is_some();
+        self.left.insert(entry, Shown { has_moment: before.has_moment && is_at_once && !is_behind_dialog, ..before });
 
         if !matches!(next, Move::Back | Move::Forward) || !is_single_step {
             self.left.retain(|index, _| *index <= entry.min(new_entry));
