@@ -58,7 +58,7 @@ pub struct SeenMoment {
     pub digest: u64,
     /// The position in the viewer.
     pub stop: Option<usize>,
-    /// Whether the viewer's main button is *Show the answer*; `None` unless a question waits for its answer.
+    /// True if the viewer's main button is *Show the answer*; `None` unless a question waits for its answer.
     pub shows_answer: Option<bool>,
 }
 
