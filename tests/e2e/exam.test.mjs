@@ -135,7 +135,7 @@ test("a student's answers survive a reload, and the table of the class names the
   await axe(page);
   assert.ok((await saved(page, "Save the table (CSV)")).includes(`points,${name},link\n`));
   const report = await saved(page, "Save the report of Ada");
-  assert.match(report, /<h1>Report for Ada, sheet 1-\w+<\/h1>\n<p><b>6 of 8 right/);
+  assert.match(report, /<h1>Report for Ada, sheet 1-\w+ \(8 questions\)<\/h1>\n<p><b>6 of 8 right/);
   assert.ok(report.includes(`The student chose ${wrong.answer}.`) && !report.includes("#exam="));
 });
 

@@ -86,7 +86,7 @@ pub fn grading_note(exam: &Exam, page: &str) -> String {
 }
 
 fn head(title: &str, sheet: &Sheet) -> String {
-    let title = format!("{title}, sheet {}", sheet.name());
+    let title = format!("{title}, sheet {}", sheet.heading());
     let more = if sheet.edition() == Edition::First { "" } else { STYLE_OF_EDITION_2 };
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width\">\n\

@@ -147,12 +147,12 @@ impl WriteExam {
         Ok(match self.format {
             ExamFormat::Text => {
                 let questions: String = numbered().map(|(question, number)| question_text(number, &question)).collect();
-                format!("Questions about Raft, sheet {}\n\n{}\n{questions}", sheet.name(), sheet.rules())
+                format!("Questions about Raft, sheet {}\n\n{}\n{questions}", sheet.heading(), sheet.rules())
             }
             ExamFormat::TextKey => {
                 let page = self.page_url()?;
                 let answers: String = numbered().map(|(question, number)| key_text(number, &question, &page)).collect();
-                format!("Key, sheet {} of {}\n{answers}", sheet.name(), exam.link())
+                format!("Key, sheet {} of {}\n{answers}", sheet.heading(), exam.link())
             }
             ExamFormat::Sheet => exam_files::sheet_page(sheet),
             ExamFormat::Key => exam_files::key_page(exam, sheet, &self.page_url()?),

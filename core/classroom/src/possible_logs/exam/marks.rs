@@ -44,6 +44,11 @@ impl Exam {
         Ok(marks)
     }
 
+    /// Returns true if a link is that of one of its sheets. Unlike [`Exam::grade`], it draws no question.
+    pub fn has_sheet(&self, link: &str) -> bool {
+        self.read_own_sheet(link).is_ok()
+    }
+
     /// Returns the sheet of a link with its answers, if this exam gives that student the same questions.
     fn read_own_sheet(&self, link: &str) -> Result<Sheet, String> {
         let given = read_sheet(link)?;

@@ -8,6 +8,7 @@ use alloc::{format, vec};
 
 use raft_sim_engine::share_link::exam::MOST_OWN_QUESTIONS;
 use raft_sim_engine::world::rng::Chance;
+use raft_sim_scenario::hasher::Digest;
 
 use super::{Level, MOST_QUESTIONS, OwnQuestion, Question, QuestionKind, changed_rule, edition_1, edition_2};
 
@@ -120,7 +121,16 @@ impl Sheet {
         }
     }
 
-    /// Returns the name that a sheet shares with its key.
+    /// Returns the words that a sheet shares with its key, and with no other exam's: `1-9f3a07c2 (30 questions)`.
+    pub fn heading(&self) -> String {
+        let count = self.answers.len();
+        let questions = if count == 1 { "question" } else { "questions" };
+        let own = self.exam.link_form().own;
+        let logs = if own.is_empty() { String::new() } else { format!(", logs {:04x}", Digest::of(&own) as u16) };
+        format!("{} ({count} {questions}{logs})", self.name())
+    }
+
+    /// Returns its number, which depends neither on the number of questions nor on the instructor's own logs.
     pub fn name(&self) -> String {
         format!("{}-{:08x}", self.student, self.code)
     }
