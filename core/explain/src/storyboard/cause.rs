@@ -19,9 +19,12 @@ use super::{Line, StopText, Walk};
 impl StopText {
     /// Returns its cause, and adds a failure for each unmet choice. The caller looks for the message of
     /// `point messages followed`, and says whether it has found one.
-    pub(super) fn cause(
+    ///
+    /// A choice whose messages the line `show` only hides is met, because they return with their part.
+    pub(super) fn cause<'c>(
         &self,
         candidates: &Candidates<'_>,
+        with_all_parts: impl Fn() -> Candidates<'c>,
         found_followed: bool,
         at: Time,
         failures: &mut Vec<Failure>,
@@ -32,7 +35,11 @@ impl StopText {
 
         let mut cause = Cause::default();
         for (line, choice) in &self.message_choices {
-            let is_met = if choice.followed.is_some() { found_followed } else { candidates.choose(choice, &mut cause) };
+            let is_met = if choice.followed.is_some() {
+                found_followed
+            } else {
+                candidates.choose(choice, &mut cause) || with_all_parts().choose(choice, &mut Cause::default())
+            };
             if !is_met {
                 failures.push(unmet_choice(*line, choice, at));
             }

@@ -494,7 +494,9 @@ impl Walk {
         // A drawn story keeps the waiting messages that its author saw on the whiteboard.
         if !self.story.is_drawn() || !stop.message_choices.is_empty() {
             let candidates = Candidates::new(&self.past_messages, world, ShownParts::of(&self.story.labels));
-            let mut cause = stop.cause(&candidates, self.followed.is_some(), world.now(), &mut self.unmet_choices);
+            let with_all_parts = || Candidates::new(&self.past_messages, world, ShownParts::default());
+            let mut cause =
+                stop.cause(&candidates, with_all_parts, self.followed.is_some(), world.now(), &mut self.unmet_choices);
             for id in self.pointed.and_then(Pointed::message).into_iter().chain(self.followed_message()) {
                 cause.add_flight(id);
             }
