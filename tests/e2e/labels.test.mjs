@@ -36,7 +36,7 @@ for (const [kind, hash, labels, opensIn] of [
   ["drawn", BOARD, `drawn\n${NAMES}`, "board"],
   ["timed", `${TIMED}&at=200ms`, NAMES, "tools"],
 ]) {
-  test(`a ${kind} story keeps its labels in a share link, the URL, a saved run and the autosave`, async (t) => {
+  test(`a ${kind} story keeps its labels in a share link, the URL, a saved run and its record`, async (t) => {
     const page = await openPage(t, { hash, reducedMotion: "reduce" });
     const check = async (way) => {
       await layout(page, opensIn);
@@ -62,13 +62,13 @@ for (const [kind, hash, labels, opensIn] of [
 
     await reopen(page, shared.split("#")[0]);
     await page.locator(".resume").click();
-    await check("the autosave");
+    await check("its record");
 
     await openLink(page, "#tools&at=1ms");
     await until(page, "another run", (now) => now.servers.length === 5);
     assert.doesNotMatch(await scenario(page), /Ada|drawn/);
     await page.keyboard.press("'");
-    await page.locator(".kept-open").click();
+    await page.locator(".saved-runs .kept-open").click();
     await check("a saved run");
   });
 }

@@ -444,30 +444,20 @@ for (const [where, size] of [
   });
 }
 
-test("the link to a solution says if its exercise was edited, and only then", async (t) => {
-  const solve = async (change) => {
-    const page = await openPage(t, { ...STILL, hash: TWO_LEADERS });
-    if (change) await editText(page, change);
-    await seek(page, 1_000);
-    await button(page, "Partition …").click();
-    await button(page, /^Partition$/).click();
-    await seek(page, 6_000);
-    await button(page, "Share as your solution").click();
-    const { hash } = new URL(await page.getByRole("textbox", { name: /^Your solution/ }).inputValue());
-
-    const teacher = await openPage(t, { hash, reducedMotion: "reduce" });
-    await teacher.locator(".goal[data-reached=true]").waitFor();
-    return teacher;
-  };
-
-  await editedNote(await solve((text) => text.replace("seed 3", "seed 4"))).waitFor();
+test("only whoever has edited an exercise is told that it is another one", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: TWO_LEADERS });
+  await editText(page, (text) => text.replace("seed 3", "seed 4"));
+  await editedNote(page).waitFor();
+  await button(page, /^Share$/).click();
+  const { hash } = new URL(await page.locator("#share-link").inputValue());
 
   // The note needs the library's text, which the tools have.
-  const honest = await solve();
-  await openTab(honest, "Text");
-  await textField(honest).waitFor();
-  await honest.waitForLoadState("networkidle");
-  assert.equal(await editedNote(honest).count(), 0);
+  const student = await openPage(t, { hash, reducedMotion: "reduce" });
+  await student.locator(".goal").waitFor();
+  await openTab(student, "Text");
+  await textField(student).waitFor();
+  await student.waitForLoadState("networkidle");
+  assert.equal(await editedNote(student).count(), 0);
 });
 
 test("a step that is typed into an exercise adds the line given, and the typing goes on", async (t) => {

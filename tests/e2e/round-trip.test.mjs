@@ -130,7 +130,7 @@ test("a saved run whose replay takes several frames opens at its moment", async 
   await button(page, "Share").click();
   await button(page, "Save in this browser").click();
   await button(page, "Save this run").click();
-  await page.getByRole("dialog", { name: "Saved work" }).locator(".kept-open").click();
+  await page.getByRole("dialog", { name: "Saved work" }).locator(".saved-runs .kept-open").click();
   await page.locator("dialog").waitFor({ state: "detached" });
   await arrives(8_500_000);
   assert.equal((await state(page)).digest, digest);

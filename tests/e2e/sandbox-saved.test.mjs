@@ -103,7 +103,8 @@ test("drafts survive a closed editor and a reload, Share keeps them, and Undo br
     await author.press(/^Stop 1/, "Cancel", "Remove stop");
     assert.deepEqual(await drafts(), left);
   }
-  await author.press("Undo", "Undo", "Redo", "Undo", "Stop 2: A stop.");
+  // Cancel has discarded typed words, so it is a step too.
+  await author.press("Undo", "Undo", "Undo", "Redo", "Undo", "Stop 2: A stop.");
   assert.equal(await captionField(page).inputValue(), "A stop. And");
   await author.press("Make a story");
   // A closed editor hides no draft from the reader.

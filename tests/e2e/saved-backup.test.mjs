@@ -18,7 +18,7 @@ import { keepStop } from "./lib/whiteboard.mjs";
 const openPage = pages({ before, after }, { fresh: true });
 
 const SANDBOX = { hash: "#tools&at=1s", stored: ["panel"], reducedMotion: "reduce" };
-const NO_WORK = ["panel", "layout", "last.watched", "last.extras", "exam.draft"];
+const NO_WORK = ["panel", "layout", "exam.draft"];
 const PROGRAM = '// Mine: "二"\n\tlet x;\n';
 
 /** Returns all stored values but those that are known to be no work, so a value that the backup forgets is among them. */
@@ -113,7 +113,7 @@ test("the work of every part of the page is in a fresh browser after an export a
   await openSaved(page);
   const file = await exported(page);
   const before = await work(page);
-  assert.ok(before.exam && before.last, Object.keys(before).join());
+  assert.ok(before.exam && Object.keys(before).some((name) => name.startsWith("work.")), Object.keys(before).join());
 
   const other = await openPage(t, SANDBOX);
   await drop(other, "raft-playground-runs.json", file);
@@ -155,7 +155,7 @@ test("the work of every part of the page is in the backup although the storage h
   assert.deepEqual(values.program, [PROGRAM, "// Stored.\n"]);
   assert.match(values.draft[0], /Unfinished/);
   assert.deepEqual([values.homework, runs.map((run) => run.name), done], [["3-4"], ["A story."], ["still-lost"]]);
-  for (const start of ["embeds", "chapter", "levels", "practice", "exam", "sheet.", "last"]) {
+  for (const start of ["embeds", "chapter", "levels", "practice", "exam", "sheet.", "work."]) {
     assert.ok(
       Object.keys(values).some((name) => name.startsWith(start)),
       start,

@@ -108,7 +108,7 @@ async function checkRunsOf0112(page) {
     .getByText(/^Needs a newer version/)
     .waitFor();
 
-  await dialog(page).locator(".kept-open").first().click();
+  await dialog(page).locator(".saved-runs .kept-open").first().click();
   await until(page, "the saved moment", (now) => now.t === 1_000_000 && now.digest === "ca585fdc169ac793");
 }
 
@@ -191,7 +191,7 @@ test("an import keeps each value in the backup of 0.2.0", async (t) => {
   const page = await WORK_OF_020.backup(t);
   const stored = await page.evaluate(() => ({ ...localStorage }));
 
-  // The list of runs has its own tests, the autosave follows the open run, and a backup has no preference.
+  // The list of runs has its own tests, the last run becomes a record, and a backup has no preference.
   const values = Object.entries(sample("storage-0.2.0.json")).filter(([key]) => !/\.(saved|last|panel)$/.test(key));
   for (const [key, value] of values) assert.equal(stored[key], value, key);
 });
@@ -240,7 +240,7 @@ async function openSavedRun(page, name) {
   // The keys of the page do not work in a field.
   await button(page, /^Share$/).focus();
   await openSaved(page);
-  await button(page, new RegExp(`^${name}`)).click();
+  await button(page.locator(".saved-runs"), new RegExp(`^${name}`)).click();
   await dialog(page).waitFor({ state: "detached" });
   await settled(page);
 }

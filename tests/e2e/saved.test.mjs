@@ -31,7 +31,7 @@ async function save(page, name) {
   await page.getByText("Saved.").waitFor();
 }
 
-const saved = (page) => dialog(page).locator(".kept-open bdi").allTextContents();
+const saved = (page) => dialog(page).locator(".saved-runs bdi").allTextContents();
 
 const stored = (page, name) => page.evaluate((name) => localStorage.getItem(`raft-playground.${name}`), name);
 
@@ -87,7 +87,7 @@ test("other futures are saved with their run, leave with the file, and are gone 
   const { digest } = await state(page);
   await openSaved(page);
   await save(page, "two ways");
-  await dialog(page).getByText("1 other branch").waitFor();
+  await page.locator(".saved-runs").getByText("1 other branch").waitFor();
   const link = page.getByRole("link", { name: "Export all to a file" });
   const [file] = await Promise.all([page.waitForEvent("download"), link.click()]);
   const text = readFileSync(await file.path(), "utf8");
@@ -223,7 +223,7 @@ async function comeAgain(page) {
 
 test("who comes again is quietly asked whether to go on, and may say no", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await page.keyboard.press("c");
+  await page.keyboard.press("w");
   await pause(page);
   const { digest, t: at } = await state(page);
   await comeAgain(page);
@@ -233,13 +233,14 @@ test("who comes again is quietly asked whether to go on, and may say no", async 
   await axe(page);
   const sandbox = page.getByRole("link", { name: /^Sandbox/ });
   const place = await sandbox.boundingBox();
-  await page.locator("#purpose").click();
-  await offer.waitFor({ state: "detached" });
-  assert.deepEqual(await sandbox.boundingBox(), place, "nothing moves");
-  await comeAgain(page);
-  await page.locator(".resume").click();
+  await offer.click();
   await until(page, "the moment of before", (now) => now.digest === digest && now.t === at);
   await offer.waitFor({ state: "detached" });
+  await comeAgain(page);
+  await offer.waitFor();
+  await page.keyboard.press("w");
+  await offer.waitFor({ state: "detached" });
+  assert.deepEqual(await sandbox.boundingBox(), place, "nothing moves");
 });
 
 test("in a sandboxed figure of another site nothing is stored, offered or registered", async (t) => {
@@ -254,29 +255,29 @@ test("in a sandboxed figure of another site nothing is stored, offered or regist
   assert.equal(page.context().serviceWorkers().length, 0);
 });
 
-test("only an edit replaces an edited autosave", async (t) => {
+test("only an edit makes a record of recent work", async (t) => {
   const page = await openPage(t, { hash: "#demo=split-vote&at=1s" });
-  const autosave = async () => {
+  const records = async () => {
     await settled(page);
     await page.evaluate(() => dispatchEvent(new Event("pagehide")));
-    return stored(page, "last");
+    return page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes(".work.")).join());
   };
-  const watched = await autosave();
   await openLink(page, "#demo=leader-crash&at=2s");
-  assert.notEqual(await autosave(), watched, "one watched run replaces another");
+  assert.equal(await records(), "");
   await button(page, /^Write/).click();
-  const edited = await autosave();
+  const edited = await records();
+  assert.notEqual(edited, "");
   await openLink(page, "#practice");
   await page.getByRole("radio").first().check();
   await button(page, "Check answer").click();
-  assert.equal(await autosave(), edited);
+  assert.equal(await records(), edited);
   for (const hash of ["#lesson=one-server&stop=3", "#demo=figure-8&stop=2", "#tools&at=1s"]) {
     await openLink(page, hash);
-    assert.equal(await autosave(), edited, hash);
+    assert.equal(await records(), edited, hash);
   }
   await openLink(page, "#demo=votes-counted-by-message&stop=end");
   await button(page, "Keep running").click();
-  assert.equal(await autosave(), edited, "a manual network that starts to flow is no edit");
+  assert.equal(await records(), edited, "a manual network that starts to flow is no edit");
   await openLink(page, "#tools&at=1s");
   await button(page, "Crash leader").click();
   const { digest } = await state(page);

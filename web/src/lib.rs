@@ -76,9 +76,10 @@
 //!   `inner_html`.
 //! - Every position at rest follows from the simulated time alone, so the page can pause, jump to any time, and export
 //!   a picture of it. Only the slide of servers to new places takes real time.
-//! - After any actions, steps back and branches, the page shows the same as a fresh load of its link.
-//!   `app/tests/walk` checks this with random moves for the logic, and `tests/e2e/timeline-fresh-load.test.mjs` for the
-//!   views.
+//! - After any actions, steps back and branches, the page shows the same as a reload. A fresh load of its URL shows the
+//!   run that *Share* gives, so a sample solution is only in the state of the history's entry. `app/tests/walk` checks
+//!   this with random moves for the logic, and `tests/e2e/timeline-fresh-load.test.mjs` for the views.
+//! - Whatever the user makes or types is a part of the open run, and so of a record in `state/recent`.
 //! - The work per frame is limited. A very large scenario can play slowly, but it cannot freeze the browser tab.
 //! - The page also works in a sandboxed iframe and with the policy `default-src 'none'`, where storage, clipboard,
 //!   history, workers and requests to other sites are forbidden.

@@ -70,6 +70,7 @@ const MAIN_FILES: &[&str] = &[
     "saved",
     "saved-backup",
     "saved-newer",
+    "saved-recent",
     "saved-released",
     "second-time",
     "share-link",

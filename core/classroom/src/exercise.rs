@@ -50,8 +50,8 @@ pub enum Verdict {
     Solved(Time),
     /// The rules that the reader has written give the paper's answers.
     RulesRight,
-    /// The run has no line for a rule that the reader must write, so it has the paper's. Release 0.2.0 has written an
-    /// answer in the paper's own words this way.
+    /// The run lacks the exercise's line for a rule that the reader must write. They may have deleted it, but release
+    /// 0.2.0 has also written an answer in the paper's own words this way.
     RulesLeftOut,
     /// A rule that the reader has written gives other answers than the paper's.
     RuleWrong {
@@ -206,11 +206,7 @@ impl Exercise {
         if let Some(verdict) = self.refused_action(solution, lines).or_else(|| self.wrong_rule(solution)) {
             return verdict;
         }
-        if !self.scenario.goals.is_empty() {
-            return self.play(solution);
-        }
-        let has_lines = self.scenario.rules_to_write.iter().all(|rule| solution.edited_rule(*rule).is_some());
-        if has_lines { Verdict::RulesRight } else { Verdict::RulesLeftOut }
+        if self.scenario.goals.is_empty() { Verdict::RulesRight } else { self.play(solution) }
     }
 
     /// Compares the rules that the reader must write with the paper's.
@@ -219,8 +215,7 @@ impl Exercise {
         for wanted in &self.scenario.rules_to_write {
             written.push(match solution.edited_rule(*wanted) {
                 Some(edited) => edited.clone(),
-                // A run without the exercise's wrong rule has the paper's.
-                None if self.scenario.edited_rule(*wanted).is_some() => wanted.paper(),
+                None if self.scenario.edited_rule(*wanted).is_some() => return Some(Verdict::RulesLeftOut),
                 None => return Some(Verdict::Other(Difference::Missing(format!("rule {} = …", wanted.name())))),
             });
         }
@@ -390,7 +385,7 @@ fn spend(left: &mut Budget, allowed: Option<Budget>, action: &Action) -> Result<
 impl Verdict {
     /// Judges a run by the exercise that it describes itself. Returns `None` if it has no goal.
     pub fn of_attempt(run: &Scenario) -> Option<Verdict> {
-        let exercise = Exercise::new(run.clone().with_rules(&run.written_rules()))?;
+        let exercise = Exercise::new(run.clone())?;
         Some(if run.is_intact() { exercise.judge_run(run) } else { Verdict::Other(Difference::Given) })
     }
 
@@ -401,18 +396,18 @@ impl Verdict {
 
     /// Returns true if the goal is reached.
     pub fn is_solved(&self) -> bool {
-        matches!(self, Verdict::Solved(_) | Verdict::RulesRight | Verdict::RulesLeftOut)
+        matches!(self, Verdict::Solved(_) | Verdict::RulesRight)
     }
 
     /// Returns the verdict's name in machine-readable output.
     pub fn word(&self) -> &'static str {
         match self {
-            Verdict::Solved(_) | Verdict::RulesRight | Verdict::RulesLeftOut => "solved",
+            Verdict::Solved(_) | Verdict::RulesRight => "solved",
             Verdict::Unreadable(_) => "unreadable",
             Verdict::Elsewhere | Verdict::Other(_) => "other-run",
             Verdict::Forbidden { .. } => "forbidden",
             Verdict::OverBudget { .. } => "over-budget",
-            Verdict::NotReached { .. } | Verdict::RuleWrong { .. } => "not-reached",
+            Verdict::NotReached { .. } | Verdict::RuleWrong { .. } | Verdict::RulesLeftOut => "not-reached",
             Verdict::TooLong => "too-long",
         }
     }
@@ -424,7 +419,9 @@ impl fmt::Display for Verdict {
         match self {
             Verdict::Solved(at) => write!(f, "at {at}"),
             Verdict::RulesRight => f.write_str("the rule gives the paper's answers"),
-            Verdict::RulesLeftOut => f.write_str("the link has no line for the rule, so it uses the paper's"),
+            Verdict::RulesLeftOut => f.write_str(
+                "the link has no `rule` line with an answer: ask the student for their rule, because they have deleted the line, or version 0.2.0 has left out the paper's own words",
+            ),
             Verdict::RuleWrong { rule, why } => write!(f, "`{rule}`: {why}"),
             Verdict::Unreadable(error) => error.fmt(f),
             Verdict::Elsewhere => f.write_str("the link contains no solution: share the run after your own steps"),

@@ -1,7 +1,7 @@
 //! The whiteboard: any run, moved by hand. A story is an ordinary scenario in which each move is a step, and each
 //! caption a `stop`.
 //!
-//! - [`Editor`]: all edits, with their history. `drawing` is one version, and [`StoredStory`] its saved form.
+//! - [`Editor`]: all edits. `drawing` is one version, and [`StoredStory`] its saved form.
 //! - [`Setup`]: the start that an author draws. `prelude` elects its leader, because a `start` line cannot name one.
 //! - [`WaitingPile`]: the messages that wait at a server. The game shows the same piles.
 //! - [`Strip`]: the stops of a story. [`proposed_caption`]: the changes since the previous one.

@@ -102,15 +102,14 @@ impl Scenario {
         self.rules.iter().find(|edited| edited.rule == rule)
     }
 
-    /// Returns the reader's answer to a `goal rule`. An attempt can lack the line of an answer in the paper's own
-    /// words, because the page of 0.2.0 left that out.
-    pub fn written_rule(&self, rule: Rule) -> Option<EditedRule> {
-        self.edited_rule(rule).cloned().or_else(|| self.is_attempt().then(|| rule.paper()))
+    /// Returns true if it has a line for each `goal rule`.
+    pub fn has_all_written_rules(&self) -> bool {
+        self.rules_to_write.iter().all(|rule| self.edited_rule(*rule).is_some())
     }
 
     /// Returns the reader's answers to all lines `goal rule`, as far as it has them.
     pub fn written_rules(&self) -> Vec<EditedRule> {
-        self.rules_to_write.iter().filter_map(|rule| self.written_rule(*rule)).collect()
+        self.rules_to_write.iter().filter_map(|rule| self.edited_rule(*rule)).cloned().collect()
     }
 
     /// Returns it with these rules, each in the place of its earlier line.

@@ -59,17 +59,23 @@ async function linkOfStory(user, inputs) {
 
 async function saved(user, inputs, count) {
   const page = await user.open("#tools", { saved: inputs.savedRuns(count - 1, await linkOfStory(user, inputs)) });
-  await user.press("open the list", "'", ".kept li");
-  await user.click("Save this run", page.getByText("Save this run"), `.kept li:nth-child(${count})`);
-  await user.click("Delete", page.locator(".kept").getByText("Delete"), "#kept-undo");
-  await user.click("Rename", page.locator(".kept").getByText("Rename"), "#kept-rename");
+  await user.press("open the list", "'", ".saved-runs li");
+  await user.click("Save this run", page.getByText("Save this run"), `.saved-runs li:nth-child(${count})`);
+  await user.click("Delete", page.locator(".saved-runs").getByText("Delete"), "#kept-undo");
+  await user.click("Rename", page.locator(".saved-runs").getByText("Rename"), "#kept-rename");
 }
 
 async function importRuns(user, inputs, count) {
   const file = inputs.savedRuns(count, await linkOfStory(user, inputs));
   const page = await user.open("#tools");
   await page.keyboard.press("'");
-  await user.chooseFile("Import a file", page.locator("#kept-file"), "runs.json", file, `.kept li:nth-child(${count})`);
+  await user.chooseFile(
+    "Import a file",
+    page.locator("#kept-file"),
+    "runs.json",
+    file,
+    `.saved-runs li:nth-child(${count})`,
+  );
 }
 
 /** Opens a run at its start, and then the dialog. */

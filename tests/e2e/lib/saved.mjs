@@ -3,7 +3,7 @@
 import { button } from "./play.mjs";
 
 export const dialog = (page) => page.getByRole("dialog", { name: "Saved work" });
-export const names = (page) => dialog(page).locator(".kept-open bdi").allTextContents();
+export const names = (page) => dialog(page).locator(".saved-runs bdi").allTextContents();
 
 export async function openSaved(page) {
   await page.keyboard.press("'");

@@ -153,7 +153,7 @@ export const SHARE = {
       await page.goto(sandbox.href);
       await button(page, "Share").waitFor();
       await openSaved(page);
-      await page.locator(".kept-open", { hasText: "kept" }).click();
+      await page.locator(".saved-runs .kept-open", { hasText: "kept" }).click();
       await until(page, "the saved run", (now) => now.servers.length === 3);
       await run.goToMoment();
       const missing = page.getByText("The program is missing.").first();

@@ -159,7 +159,7 @@ fn any_work(author: &mut Author, chance: &mut Chance, word: String, words: &mut 
 }
 
 #[test]
-fn random_work_loses_no_stop_and_no_word_and_its_history_leads_to_both_ends() {
+fn random_work_loses_no_stop_and_no_word_and_an_earlier_version_returns_whole() {
     let (mut refused, mut impossible, mut flagged) = (0, 0, 0);
     for seed in 0..effort::runs(40) {
         let chance = &mut Chance::new(seed);
@@ -167,7 +167,8 @@ fn random_work_loses_no_stop_and_no_word_and_its_history_leads_to_both_ends() {
         let mut words = BTreeSet::new();
         let mut stops = 0;
         for visit in 0..4 {
-            let first = author.text();
+            let state = |author: &Author| (author.text(), author.captions(), author.0.drawing().refusal.clone());
+            let first = (state(&author), author.0.drawing().clone(), author.0.cursor());
             for turn in 0..15 {
                 let (added, deleted) = any_work(&mut author, chance, format!("word{visit}-{turn}"), &mut words);
                 stops = stops + added - deleted;
@@ -179,15 +180,11 @@ fn random_work_loses_no_stop_and_no_word_and_its_history_leads_to_both_ends() {
                     "seed {seed}\n{text}"
                 );
             }
-            let state = |author: &Author| (author.text(), author.captions(), author.0.drawing().refusal.clone());
             let last = state(&author);
-            while author.0.can_undo() {
-                author.0.undo();
-            }
-            assert_eq!(author.text(), first, "seed {seed}");
-            while author.0.can_redo() {
-                author.0.redo();
-            }
+            let (version, cursor) = (author.0.drawing().clone(), author.0.cursor());
+            author.0.restore(first.1, first.2);
+            assert_eq!(state(&author), first.0, "seed {seed}");
+            author.0.restore(version, cursor);
             assert_eq!(state(&author), last, "seed {seed}");
             author.reopen();
             assert_eq!((author.text(), author.captions()), (last.0, last.1), "seed {seed}");
@@ -280,7 +277,7 @@ fn a_start_that_an_earlier_release_refused_becomes_that_of_its_story() {
     let timeline = author.here();
     let world = timeline.run().world();
     assert_eq!((world.leader(), world.servers()[1].commit()), (Some(ServerId(1)), Index(1)));
-    assert!(author.0.drawing().refusal.is_none() && !author.0.can_undo());
+    assert!(author.0.drawing().refusal.is_none());
 }
 
 #[test]

@@ -207,8 +207,7 @@ fn make_any_edit(author: &mut Author, chance: &mut Chance) {
             author.look(step);
             author.act(chance.pick::<&str>(&["settle", "drop all", "timeout S2", "crash S3", "isolate S1"]));
         }
-        5 => author.0.undo(),
-        6 => {
+        5..=6 => {
             // The old leader hears nothing of this election.
             author.look(usize::MAX);
             author.act("partition S1 | S2 S3\ntimeout S2\nsettle");

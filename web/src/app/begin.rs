@@ -9,7 +9,8 @@ use crate::state::page::tasks::{Hooks, Views};
 use crate::state::place::activity::Layout;
 use crate::state::place::history;
 use crate::state::playback::Playback;
-use crate::{course, exercise, saved, whiteboard};
+use crate::state::recent;
+use crate::{course, exercise, whiteboard};
 
 /// Creates the page, which has no place yet.
 pub fn create(views: Views) -> Page {
@@ -18,6 +19,9 @@ pub fn create(views: Views) -> Page {
 
 /// Opens the URL, and starts all that lasts as long as the page.
 pub fn start(page: Page) {
+    if !page.is_embed {
+        recent::begin(page);
+    }
     url::follow(page);
     scheduler::every_frame(move |elapsed_micros| run_frame(page, elapsed_micros));
 
@@ -27,7 +31,6 @@ pub fn start(page: Page) {
         if host::served_key().is_some() {
             TOOLS.with(move |tools| (tools.start_program)(page));
         }
-        saved::last_run::begin(page);
     }
 
     host::listen(Event::Resized, move || page.measure_window());

@@ -7,7 +7,7 @@ use super::variant_notice::VariantNotice;
 use crate::answers::view::AnswerNotice;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::saved::offer_view::UpdateNotice;
+use crate::saved::offer_view::{UpdateNotice, WorkNotice};
 use crate::state::page::{Notice, use_page};
 use crate::text::language::t;
 use crate::text::language_choice;
@@ -21,6 +21,7 @@ pub fn Notices() -> impl IntoView {
     view! {
         <section class="notices" aria-label=t("Notices")>
             <UpdateNotice />
+            <WorkNotice />
             <Anew view=move || page.notice.get().map(|notice| view! { <NoticeCard notice /> }) />
             <AnswerNotice />
             <VariantNotice />

@@ -108,12 +108,17 @@ pub fn PasteField(
     button: &'static str,
     example: &'static str,
     take: impl Fn(String) + 'static,
+    /// The text in the field, for a caller that keeps it.
+    #[prop(optional)]
+    pasted: RwSignal<String>,
 ) -> impl IntoView {
-    let pasted = RwSignal::new(String::new());
     let label_id = format!("{id}-label");
+    // Emptying the field must not fold it away.
+    let has_had_text = Memo::new(move |before| before == Some(&true) || pasted.with(|text| !text.is_empty()));
+    let is_open = move || has_had_text.get();
 
     view! {
-        <details>
+        <details open=is_open>
             <summary id=label_id.clone()>{t(title)}</summary>
             <div class="field">
                 <textarea
@@ -122,6 +127,7 @@ pub fn PasteField(
                     spellcheck="false"
                     aria-labelledby=label_id.clone()
                     placeholder=t(example)
+                    prop:value=move || pasted.get()
                     on:input=move |event| pasted.set(event_target_value(&event))
                 />
                 <div class="with">

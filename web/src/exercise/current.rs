@@ -3,16 +3,18 @@
 use std::cell::RefCell;
 
 use raft_core::Time;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
 
 use super::chunks::COURSE;
 use super::hand_in::BuiltIn;
-use super::{Attempt, rule_work};
+use super::{Attempt, is_about, rule_work, text as texts};
 use crate::host;
 use crate::signal::*;
 use crate::state::learning::rule_step;
 use crate::state::page::Page;
 use crate::state::playback::{Edit, Playback};
+use crate::state::run::work::DocumentId;
 use crate::state::sharing::shared_run::Shared;
 
 /// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.
@@ -32,6 +34,25 @@ pub fn shared(page: Page) -> Option<Shared> {
 
 pub fn judge_link(page: Page) -> Option<Shared> {
     with_attempt(page, |attempt| attempt.shared(built_in(page).as_ref()))
+}
+
+/// Returns the warnings about work that the link to the open run lacks.
+pub fn gaps_of_link(page: Page) -> Vec<Text> {
+    let rule = rule_work::has_unchecked_rule(page).then(|| texts::UNCHECKED_RULE.into());
+    let answer = if page.scenario().is_attempt() { open_question(page) } else { None };
+    rule.into_iter().chain(answer.map(|(_, question)| texts::unanswered(&question))).collect()
+}
+
+/// Returns the step and the words of the first question that still needs a written answer.
+pub(super) fn open_question(page: Page) -> Option<(usize, String)> {
+    with_attempt(page, |attempt| attempt.open_question().map(|(step, question)| (step, question.to_owned())))?
+}
+
+/// Returns true if the user has turned this exercise into another one. Whoever only gets the link to such a copy has
+/// the exercise that their teacher means.
+pub fn is_edited_copy(page: Page, original: &Scenario) -> bool {
+    let began_with_it = page.read(|playback| playback.work().document == Some(DocumentId::of_run(original)));
+    began_with_it && !is_about(&page.scenario(), original)
 }
 
 /// Returns the scenario of the library from which the open run comes.
@@ -70,10 +91,11 @@ pub fn start_over(page: Page) {
 
     // A new history entry lets the browser's Back button return to the attempt.
     page.enter(untrack(|| page.activity()));
-    rule_work::type_rules(page, None);
-    page.apply_from_start(Edit::StartOver(Box::new(scenario)), Time::ZERO, false);
-    // The autosave keeps the attempt, until the user begins another one.
-    page.mark_unedited();
+    // The record of the attempt stays, too.
+    page.without_edit(|| {
+        rule_work::type_rules(page, None);
+        page.apply_from_start(Edit::StartOver(Box::new(scenario)), Time::ZERO, false);
+    });
     page.change(Playback::show_readers_turn);
     host::focus_soon(if untrack(|| has_card(page)) { "play" } else { rule_step::FIELD });
 }

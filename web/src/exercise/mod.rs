@@ -25,6 +25,7 @@ pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod writing_view;
 
+use std::iter::repeat;
 use std::sync::Arc;
 
 use raft_core::{Term, Time};
@@ -33,7 +34,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::exercise::Given;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Compare, Field, Predicate, Scenario, format_predicate};
+use raft_sim_scenario::{Action, Answers, Compare, Field, Predicate, Scenario, format_predicate};
 
 use self::text as texts;
 
@@ -66,8 +67,7 @@ impl Attempt {
     }
 
     fn with_verdict(run: &Arc<Scenario>, verdict: Verdict) -> Attempt {
-        let start =
-            if run.is_intact() { start_of(Scenario::clone(run).with_rules(&run.written_rules())) } else { None };
+        let start = if run.is_intact() { start_of(Scenario::clone(run)) } else { None };
         Attempt { run: run.clone(), verdict, start }
     }
 
@@ -75,7 +75,10 @@ impl Attempt {
     pub fn follow(self, run: &Arc<Scenario>) -> Option<Attempt> {
         let mut next =
             if self.run.eq_without_texts(run) { Attempt::with_verdict(run, self.verdict) } else { Attempt::of(run)? };
-        next.recall(self.start);
+        // The author's answers must not return with the start of an attempt.
+        if !self.run.has_sample_solution() {
+            next.recall(self.start);
+        }
         Some(next)
     }
 
@@ -161,11 +164,11 @@ impl Attempt {
     fn outcome(&self) -> Option<Standing> {
         Some(match &self.verdict {
             Verdict::Solved(at) => Standing::Reached(texts::reached(*at)),
-            Verdict::RulesRight | Verdict::RulesLeftOut => Standing::Reached(texts::rules_right(&self.written_rules())),
+            Verdict::RulesRight => Standing::Reached(texts::rules_right(&self.written_rules())),
             Verdict::OverBudget { action, allowed, .. } => Standing::Beyond(texts::over(action, allowed)),
             Verdict::Forbidden { action, .. } => Standing::Beyond(texts::forbidden(action)),
             // A run has the header of its own exercise, so it can only lack a rule that the reader has yet to write.
-            Verdict::Other(Difference::Missing(_)) => return None,
+            Verdict::Other(Difference::Missing(_)) | Verdict::RulesLeftOut => return None,
             Verdict::Other(_) | Verdict::Unreadable(_) | Verdict::Elsewhere => Standing::Beyond(texts::OTHER.into()),
             Verdict::NotReached { .. } | Verdict::RuleWrong { .. } | Verdict::TooLong => return None,
         })
@@ -173,18 +176,34 @@ impl Attempt {
 
     /// Returns the sentence about a rule that the reader has yet to correct.
     pub fn wrong_rule(&self) -> Option<Text> {
-        if let Verdict::RuleWrong { rule, .. } = &self.verdict { Some(texts::rule_wrong(rule)) } else { None }
+        match &self.verdict {
+            Verdict::RuleWrong { rule, .. } => Some(texts::rule_wrong(rule)),
+            _ if self.run.is_attempt() && !self.run.has_all_written_rules() => Some(texts::RULE_MISSING.into()),
+            _ => None,
+        }
+    }
+
+    /// Returns true if the run has work of the reader, and does not reach its goal.
+    pub fn misses_goal(&self) -> bool {
+        matches!(self.verdict, Verdict::NotReached { .. }) && self.run.has_solution()
+    }
+
+    /// Returns the step and the words of the first question that still needs a written answer.
+    pub fn open_question(&self) -> Option<(usize, &str)> {
+        // A counterexample has the questions of no exercise.
+        let run = if self.run.is_intact() { &self.run } else { self.start()? };
+        let mut actions = run.steps.iter().enumerate().flat_map(|(index, step)| repeat(index).zip(&step.actions));
+        actions.find_map(|(step, action)| match action {
+            Action::Ask(quiz) if quiz.answers == Answers::Text(String::new()) => Some((step, quiz.question.as_str())),
+            _ => None,
+        })
     }
 
     /// Returns the sentence about the reader's rules, if the run counts and they are right.
     pub fn right_rules(&self) -> Option<Text> {
         let is_past_rules = matches!(
             self.verdict,
-            Verdict::RulesRight
-                | Verdict::RulesLeftOut
-                | Verdict::Solved(_)
-                | Verdict::NotReached { .. }
-                | Verdict::TooLong
+            Verdict::RulesRight | Verdict::Solved(_) | Verdict::NotReached { .. } | Verdict::TooLong
         );
         is_past_rules.then(|| texts::rules_right(&self.written_rules()))
     }
@@ -197,8 +216,8 @@ impl Attempt {
 /// Returns an exercise without the steps after the given ones.
 fn start_of(exercise: Scenario) -> Option<Scenario> {
     let mut start = Exercise::new(exercise)?.scenario().clone();
-    // With a digest, the given rules would count as the reader's.
-    if !start.rules_to_write.is_empty() {
+    // With a digest, the given rules count as the reader's. Without it, their answers would count as the author's.
+    if !start.rules_to_write.is_empty() && !start.has_solution() {
         start.given = start.given.map(|given| Given { digest: None, ..given });
     }
     Some(start)

@@ -42,7 +42,9 @@ pub fn QuizCard() -> impl IntoView {
     let wrong_leader = move || asked.with_some(Asked::not_leader);
     let resume = Memo::new(move |_| {
         if is_unanswered() {
-            ResumeButton { class: "quiet", label: texts::SKIP }
+            // A typed answer is a part of the run already.
+            let has_typed = asked.with_some(|asked| asked.written().is_some_and(|text| !text.is_empty()));
+            ResumeButton { class: "quiet", label: if has_typed { common::CONTINUE } else { texts::SKIP } }
         } else if asked.with(Option::is_none) && page.watch(is_readers_turn) {
             ResumeButton { class: "", label: exercise_text::LET_RUN }
         } else {

@@ -33,7 +33,7 @@ pub struct Work {
 
 /// Returns the draft with the rules of a run. A rule that it lacks has an empty line.
 pub fn draft_of(run: &Scenario) -> String {
-    let line = |rule: &Rule| run.written_rule(*rule).map(|edited| edited.expression.shown(*rule).to_string());
+    let line = |rule: &Rule| run.edited_rule(*rule).map(|edited| edited.expression.shown(*rule).to_string());
     run.rules_to_write.iter().map(|rule| line(rule).unwrap_or_default()).collect::<Vec<_>>().join("\n")
 }
 

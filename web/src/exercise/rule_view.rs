@@ -7,10 +7,10 @@ use raft_sim_scenario::text::Text;
 
 use super::rule_task::{line_of, read, words};
 use super::rule_work::{
-    SHARE, Task, check_draft, exercise, has_task, type_rules, watch_draft, watch_task, watch_verdict, work,
+    SHARE, Task, Verdict, check_draft, exercise, has_task, type_rules, watch_draft, watch_task, watch_verdict, work,
 };
 use super::step_view::{StepHead, StepHintButton, StepNotes};
-use super::view::{StartOverButton, StudentsLinkButton};
+use super::view::{OpenQuestion, StartOverButton, StudentsLinkButton};
 use super::view_chunks::CARDS;
 use super::{rule_text as texts, text as exercise_text};
 use crate::components::reference_view::{section_tag, with_references};
@@ -89,11 +89,18 @@ fn TaskParts(task: Task) -> impl IntoView {
             {head}
             {rules.iter().enumerate().map(field).collect_view()}
             <div>
-                <p id="rule-step-says" role="status">
+                <p
+                    id="rule-step-says"
+                    role="status"
+                    data-right=move || verdict.with(Verdict::sign).map(|it| it.to_string())
+                >
                     {move || t(verdict.get().says)}
                 </p>
                 <When holds=move || is_right.get()>{reasons.get_value().into_iter().map(reason).collect_view()}</When>
             </div>
+            <When holds=move || !has_goals>
+                <OpenQuestion />
+            </When>
             {step.map(|step| view! { <StepNotes step is_right /> })}
             <RuleWords rules=rules.clone() />
             <When holds=move || !has_goals>

@@ -2,10 +2,7 @@
 //!
 //! The verdict is that of the open run, so a link, the Rules tab and Undo all lead to the same one.
 
-use std::cell::RefCell;
-
 use raft_core::Time;
-use raft_core::compact::SortedMap;
 use raft_sim_classroom::exercise::first_wrong_rule;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::{EditedRule, Rule};
@@ -24,18 +21,14 @@ use crate::state::learning::rule_step::FIELD;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::Edit;
+use crate::state::recent;
 
 /// The button that shares a right rule.
 pub(super) const SHARE: &str = "rule-share";
 
-/// The reader's work on all such exercises.
+/// The reader's work on the open exercise. It stays while the page shows other runs of that exercise.
 #[derive(Default)]
-struct AllWork {
-    /// The drafts for the other exercises, by their digests.
-    drafts: RefCell<SortedMap<u32, String>>,
-    /// The work stays while the page shows other runs of the same exercise.
-    open: RwSignal<Work>,
-}
+struct OpenWork(RwSignal<Work>);
 
 /// The parts of the card that no check changes.
 #[derive(Clone, PartialEq)]
@@ -54,8 +47,15 @@ pub struct Verdict {
     pub is_right: bool,
 }
 
+impl Verdict {
+    /// Returns true for ✓ and false for ✕; `None` while there is no verdict.
+    pub fn sign(&self) -> Option<bool> {
+        (!self.says.is_empty() && self.says != texts::SEARCHING).then_some(self.is_right)
+    }
+}
+
 pub(super) fn work(page: Page) -> RwSignal<Work> {
-    page.state::<AllWork>().open
+    page.state::<OpenWork>().0
 }
 
 /// Returns the exercise of the open run with its given rules, if the page knows it.
@@ -114,22 +114,13 @@ pub(super) fn watch_task(page: Page) -> Memo<Option<Task>> {
 
 /// Goes on with the work on an exercise, or begins it.
 fn resume(page: Page, exercise: u32) {
-    let previous = work(page).get_untracked();
-    if previous.exercise != exercise {
-        let mut drafts = page.state::<AllWork>().drafts.borrow_mut();
-        match previous.draft {
-            Some(draft) => _ = drafts.insert(previous.exercise, draft),
-            None => _ = drafts.remove(&previous.exercise),
-        }
-        work(page).set(Work { exercise, draft: drafts.get(&exercise).cloned(), ..Work::default() });
+    if work(page).with_untracked(|work| work.exercise != exercise) {
+        work(page).set(Work { exercise, ..Work::default() });
     }
 
-    // The draft in the URL comes first, then the rules of an attempt, and then the draft that this tab remembers.
-    let linked = untrack(|| page.activity()).sandbox().and_then(|sandbox| sandbox.typed_rule.clone());
-    if page.scenario().is_attempt() {
-        type_rules(page, linked);
-    } else {
-        type_rules(page, linked.or(work(page).get_untracked().draft));
+    // A link without a draft opens as in a fresh browser, and the page offers the earlier work.
+    type_rules(page, untrack(|| page.activity()).sandbox().and_then(|sandbox| sandbox.typed_rule.clone()));
+    if !page.scenario().is_attempt() {
         forget_check(page);
     }
 }
@@ -138,6 +129,7 @@ fn resume(page: Page, exercise: u32) {
 pub fn type_rules(page: Page, draft: Option<String>) {
     if untrack(|| page.activity()).sandbox().is_some_and(|sandbox| sandbox.typed_rule != draft) {
         page.change_sandbox(|sandbox| sandbox.typed_rule.clone_from(&draft));
+        recent::note_edit(page, true);
     }
     if work(page).with_untracked(|work| work.draft != draft) {
         work(page).update(|work| work.draft = draft);
@@ -156,7 +148,24 @@ fn forget_check(page: Page) {
 /// Returns the draft in the fields, and subscribes to it.
 pub fn watch_draft(page: Page) -> String {
     page.version.track();
-    work(page).with(|work| work.draft.clone()).unwrap_or_else(|| draft_of(&page.scenario()))
+    work(page).with(|work| work.draft.clone()).unwrap_or_else(|| draft_of_run(page))
+}
+
+/// Returns the rules of the open run. One whose line the reader has deleted is the teacher's again.
+fn draft_of_run(page: Page) -> String {
+    let run = page.scenario();
+    if run.has_all_written_rules() {
+        return draft_of(&run);
+    }
+    let given = exercise(page).map(|exercise| exercise.rules).unwrap_or_default();
+    draft_of(&Scenario { rules: given, ..Scenario::clone(&run) }.with_rules(&run.rules))
+}
+
+/// Returns true if a field has a rule that the open run lacks, because nobody has checked it.
+pub fn has_unchecked_rule(page: Page) -> bool {
+    let Work { draft, shows_other, .. } = work(page).get_untracked();
+    let is_unchecked = !shows_other && draft.is_some_and(|draft| !is_in_run(page, &draft));
+    (untrack(|| has_task(page)) && is_unchecked) || page.read(|playback| playback.work().has_rule_draft())
 }
 
 /// Returns true if the open run has the rules of a draft.

@@ -31,11 +31,22 @@ pub const LET_RUN: &str = "Let time run";
 pub const GO_THERE: &str = "Go there";
 /// The verdict on a run that is allowed, and does not solve the exercise.
 pub const NOT_REACHED: &str = "This run does not reach the goal.";
+/// The verdict on a run from which the reader has deleted the line of a rule.
+pub const RULE_MISSING: &str = "This run has no line for your rule, so it does not count. Check a rule to add one.";
+/// The button that goes to a question without an answer.
+pub const ANSWER_IT: &str = "Answer it";
+/// The warning about a link that lacks a typed rule.
+pub const UNCHECKED_RULE: &str = "The rule that you have typed is not in this link yet. Check or run it first.";
 /// The way to begin again if the page no longer knows the exercise.
 pub const OPEN_AGAIN: &str = "To start over, open the link of the exercise again.";
 
 /// The answer to the question of the exercise `two-leaders`.
 pub const TWO_LEADERS: &str = "Election Safety allows this: it forbids only two leaders of the same term. These two lead different terms, and the older one cannot commit a new entry.";
+
+/// A question has no written answer yet.
+pub fn unanswered(question: &str) -> Text {
+    text!("You have not answered “{question}” yet.", question = Text::verbatim(question))
+}
 
 /// The exercise is solved.
 pub fn reached(at: Time) -> Text {

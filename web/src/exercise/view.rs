@@ -7,16 +7,16 @@ use raft_library::recognition::exercise_by_title;
 use raft_sim_scenario::parse;
 use raft_sim_scenario::text::Text;
 
-use super::current::{built_in, has_card, start_over, with_attempt};
+use super::current::{built_in, has_card, is_edited_copy, open_question, start_over, with_attempt};
 use super::view_chunks::CARDS;
 use super::writing_view::MomentCaption;
-use super::{Attempt, Standing, is_about, text as texts};
+use super::{Attempt, Standing, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::components::reference_view::with_references;
 use crate::dom::copy_and_save::{COPIED, copy};
 use crate::dom::flow::{Anew, When};
-use crate::host::{loading, scheduler};
+use crate::host::{self, loading, scheduler};
 use crate::signal::react;
 use crate::state::keymap::Command;
 use crate::state::page::{Dialog, Page, use_page};
@@ -33,6 +33,8 @@ struct Status {
     standing: Option<Standing>,
     /// The time at which the goal is reached, if that is later and no news to the reader.
     reached_later: Option<Time>,
+    /// True if the reader has received an attempt that does not reach the goal.
+    is_received_in_vain: bool,
     /// The sentence about a rule that the reader has yet to correct.
     wrong_rule: Option<Text>,
     takes_caption: bool,
@@ -53,7 +55,8 @@ pub(super) fn AttemptCard() -> impl IntoView {
     let status = Memo::new(move |_| watch_status(page));
 
     let card = move || {
-        let Status { standing, reached_later, wrong_rule, takes_caption, can_start_over } = status.get()?;
+        let Status { standing, reached_later, is_received_in_vain, wrong_rule, takes_caption, can_start_over } =
+            status.get()?;
         if page.embed_options.exam {
             return None;
         }
@@ -75,7 +78,7 @@ pub(super) fn AttemptCard() -> impl IntoView {
                 page.library_scenario.track();
                 let about = page.about.get();
                 view! {
-                    <TaskCard about wrong_rule reached_later>
+                    <TaskCard about wrong_rule reached_later is_received_in_vain>
                         {caption}
                     </TaskCard>
                 }
@@ -97,6 +100,7 @@ fn watch_status(page: Page) -> Option<Status> {
             Status {
                 standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
                 reached_later: attempt.reached_after(playback.now()).filter(|at| is_received || *at <= playback.end()),
+                is_received_in_vain: is_received && attempt.misses_goal(),
                 wrong_rule: attempt.wrong_rule(),
                 takes_caption: attempt.takes_caption(playback.run()),
                 can_start_over: attempt.start().is_some(),
@@ -114,7 +118,7 @@ fn result_text(page: Page, standing: &Standing) -> Text {
     Text::sentences([standing.says()].into_iter().chain(answer))
 }
 
-/// The button that returns to the moment at which the reader takes over. The whiteboard has its own undo.
+/// The button that returns to the moment at which the reader takes over.
 #[component]
 pub(super) fn StartOverButton(class: &'static str) -> impl IntoView {
     let page = use_page();
@@ -134,6 +138,7 @@ fn TaskCard(
     about: Vec<String>,
     wrong_rule: Option<Text>,
     reached_later: Option<Time>,
+    is_received_in_vain: bool,
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
@@ -162,6 +167,7 @@ fn TaskCard(
             " "
             <EditedNote />
             {wrong_rule.map(|sentence| view! { <span>{t(sentence)} " "</span> })}
+            {is_received_in_vain.then(|| view! { <b data-right="false">{t(texts::NOT_REACHED)} " "</b> })}
             {later_line}
             <StudentsLinkButton />
             " "
@@ -173,7 +179,7 @@ fn TaskCard(
     }
 }
 
-/// The note that the run only has the title of a built-in exercise. Whoever gets its link has not seen the edit.
+/// The note that the user has edited a built-in exercise, of which the run only has the title.
 #[component]
 fn EditedNote() -> impl IntoView {
     let page = use_page();
@@ -193,7 +199,7 @@ fn EditedNote() -> impl IntoView {
         page.version.track();
         arrival.track();
         let original = name.get().and_then(|name| parse(page.shipped(name)?.text).ok());
-        original.is_some_and(|original| !is_about(&page.scenario(), &original.scenario))
+        original.is_some_and(|original| is_edited_copy(page, &original.scenario))
     });
     view! {
         <When holds=move || is_edited.get()>
@@ -201,6 +207,35 @@ fn EditedNote() -> impl IntoView {
             " "
         </When>
     }
+}
+
+/// The reminder of a question that the reader has yet to answer, with the way there.
+#[component]
+pub(super) fn OpenQuestion() -> impl IntoView {
+    let page = use_page();
+    let question = Memo::new(move |_| {
+        page.version.track();
+        open_question(page).filter(|_| page.scenario().is_intact() && page.layout.get() != Layout::Whiteboard)
+    });
+
+    let line = move || {
+        let (step, words) = question.get()?;
+        // The button can disappear with its card.
+        let go_there = move |_| {
+            scheduler::soon(move || {
+                page.change(|playback| playback.wait_after_steps(step + 1));
+                scheduler::soon(|| host::focus_found(".answers textarea"));
+            });
+        };
+        Some(view! {
+            <span class="open-question">
+                {t(texts::unanswered(&words))} " " <button class="small" on:click=go_there>
+                    {t(texts::ANSWER_IT)}
+                </button>
+            </span>
+        })
+    };
+    view! { <Anew view=line /> }
 }
 
 /// The button that copies the link of the exercise, without the reader's own steps and rules.
@@ -270,6 +305,7 @@ fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> i
             <b aria-hidden="true">{if is_reached { "✓" } else { "✕" }}</b>
             <span>{t(result_text(page, &standing))}</span>
             <EditedNote />
+            {can_share.then(|| view! { <OpenQuestion /> })}
             {share_button}
             {is_sample.then(|| view! { <StudentsLinkButton /> })}
             {start_over}

@@ -1,5 +1,5 @@
 //! The fields in which the reader writes texts for the teacher: the answer to a question, and the caption of a
-//! moment. In an exercise, each keystroke becomes part of the run, so its URL and its link always contain the text.
+//! moment. Each keystroke becomes part of the run, so its URL, its link and its record always contain the text.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
@@ -90,11 +90,7 @@ pub fn WrittenAnswer(asked: Memo<Option<Asked>>) -> impl IntoView {
         question.get()?;
         let saved = Memo::new(move |_| asked.with_some(|asked| asked.written().unwrap_or_default().to_owned()));
         let save = move |text: &str| _ = page.apply(Edit::Answer { text: text.into(), is_final: true });
-        let save_typed = move |text: &str| {
-            if page.scenario().is_exercise() {
-                page.apply(Edit::Answer { text: text.into(), is_final: false });
-            }
-        };
+        let save_typed = move |text: &str| _ = page.apply(Edit::Answer { text: text.into(), is_final: false });
         Some(view! { <WritingField name=texts::YOUR_ANSWER words=texts::ANSWER saved save_typed save /> })
     };
 

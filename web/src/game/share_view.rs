@@ -17,7 +17,7 @@ use crate::text::language::t;
 #[component]
 pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
     let open = use_page().game.get_untracked()?;
-    let source = open.source.clone();
+    let source = open.shown_source();
     let title = open.game.level().title().to_owned();
 
     let fragment = Route::from(open.route.place.clone()).to_string();
@@ -27,17 +27,24 @@ pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
 
     let moves = Route { back: None, ..open.route.clone() }.to_string();
     let has_moves = !open.game.made().is_empty();
+    // The field without rows takes the focus. Whoever has won wants to share their moves.
+    let (level_rows, moves_rows) = if open.game.is_won() { (1, 0) } else { (0, 1) };
     let moves_field = has_moves.then(|| {
-        view! { <CopyField id="moves-link" name=texts::MOVES_LINK rows=1 text=move || link_base::get() + &moves /> }
+        view! { <CopyField id="moves-link" name=texts::MOVES_LINK rows=moves_rows text=move || link_base::get() + &moves /> }
     });
 
     Some(view! {
         <Modal title=texts::SHARE has_fields=true notice=move || view! { <LinkNotice file /> }>
-            <CopyField id="share-link" name=texts::LEVEL_LINK text=move || link_base::get() + &level_link />
+            <CopyField
+                id="share-link"
+                name=texts::LEVEL_LINK
+                rows=level_rows
+                text=move || link_base::get() + &level_link
+            />
             {moves_field}
             <SolutionsField />
             {embed(fragment[1..].into(), title)}
-            <CopyField id="share-text" name=texts::AS_TEXT rows=7 text=move || source.to_string() />
+            <CopyField id="share-text" name=texts::AS_TEXT rows=7 text=move || source.clone() />
         </Modal>
     })
 }

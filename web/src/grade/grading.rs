@@ -11,14 +11,16 @@ use raft_sim_classroom::class_list::{
     Assignment, Choices, ClassList, Header, Homework, Latest, Obstacle, Origin, Part, Parts, Results,
 };
 use raft_sim_classroom::exercise::Exercise;
+use raft_sim_classroom::level::{Level, is_level};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Scenario, parse};
+use raft_sim_scenario::{Scenario, format, parse};
 
 use super::slices::{in_slices, slice};
-use super::{are_games, are_runs, are_sheets, files, has_sheet_of, text as texts};
+use super::{are_games, are_runs, are_sheets, exam_of_class, files, has_sheet_of, text as texts};
 use crate::dom::dropped::{Located, MAX_FILES};
 use crate::dom::{browser, text_file};
 use crate::host::scheduler::{self, Job};
+use crate::host::storage;
 use crate::signal::SetIfNew as _;
 use crate::state::learning::exam::ChosenExam;
 use crate::state::learning::homework::AssignedLevels;
@@ -31,6 +33,9 @@ const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
 
 /// The levels of a homework, until the instructor names others.
 pub const ALL_LEVELS: &str = "1-16";
+
+/// The name under which a tab notes the text of the instructor's own exercise or level that it has graded.
+const GRADED: &str = "graded";
 
 /// The grading in progress: a new one ends the old one.
 static JUDGE: Job = Job::idle();
@@ -120,7 +125,16 @@ impl Grading {
         if is_exam {
             self.task.set(Task::Exam);
         } else if !has_input {
-            self.task.set(if on_page.is_some() { Task::Open } else { Task::Levels });
+            // After a reload, the page can have a student's run, which must not pass for the exercise.
+            let graded = storage::stored_in_tab(GRADED).and_then(|text| assignment_in(&text));
+            let graded = graded.filter(|graded| Some(graded) != on_page.as_ref());
+            self.task.set(match (&graded, &on_page) {
+                (Some(_), None) => Task::Earlier,
+                (Some(_), Some(_)) if page.scenario().is_attempt() => Task::Earlier,
+                (_, Some(_)) => Task::Open,
+                (None, None) => Task::Levels,
+            });
+            self.earlier.set(graded);
         } else if self.task.get_untracked() == Task::Open && before != on_page {
             self.earlier.set(before);
             self.task.set(Task::Earlier);
@@ -206,7 +220,7 @@ impl Grading {
             }
 
             self.take(page, parts.into_vec());
-            self.notes.set(selection.notes);
+            self.notes.update(|notes| notes.extend(selection.notes));
         });
     }
 
@@ -229,8 +243,9 @@ impl Grading {
         if are_sheets(&parts) {
             self.task.set(Task::Exam);
             let chosen = page.state::<ChosenExam>();
-            if let Some(exam) = chosen.all().into_iter().find(|exam| has_sheet_of(exam, &parts)) {
+            if let Some((exam, note)) = exam_of_class(&chosen.all(), &parts) {
                 chosen.grade(exam);
+                self.notes.set(Vec::from_iter(note));
             }
         } else if are_games(&parts) && !matches!(untrack(|| self.assignment(page)), Ok(Assignment::Levels(_))) {
             self.task.set(Task::Levels);
@@ -270,6 +285,9 @@ impl Grading {
         });
         let answers = self.answers.get();
 
+        if work.is_ok() && self.task.get() == Task::Open {
+            storage::store_in_tab(GRADED, &text_on_page(page));
+        }
         match work {
             Ok((assignment, parts)) => self.make_list(assignment, parts, answers),
             Err(message) => {
@@ -383,11 +401,25 @@ fn exercise(scenario: Scenario) -> Option<Assignment> {
 fn assignment_on_page(page: Page) -> Option<Assignment> {
     page.read(|playback| match playback.level() {
         Some(level) if levels::number(level.name()).is_some() => None,
-        Some(level) => {
-            let mut homework = Homework::default();
-            homework.add(level.title().into(), level.clone().into());
-            Some(Assignment::Levels(homework))
-        }
+        Some(level) => Some(own_level(level.clone())),
         None => exercise(Scenario::clone(playback.exercise())),
     })
+}
+
+fn own_level(level: Level) -> Assignment {
+    let mut homework = Homework::default();
+    homework.add(level.title().into(), level.into());
+    Assignment::Levels(homework)
+}
+
+/// Returns the text of the exercise or the level on the page.
+fn text_on_page(page: Page) -> String {
+    match page.game.get_untracked() {
+        Some(open) => open.source.to_string(),
+        None => page.read(|playback| format(playback.exercise())),
+    }
+}
+
+fn assignment_in(text: &str) -> Option<Assignment> {
+    if is_level(text) { Level::read(text).ok().map(own_level) } else { exercise(parse(text).ok()?.scenario) }
 }

@@ -29,6 +29,7 @@ use raft_sim_engine::share_link::SOLVED_LINK;
 use raft_sim_engine::share_link::exam::{DAMAGED, SHEET_LINK, read_sheet};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::document::Document;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 /// Returns the name of a row, or its number.
@@ -82,16 +83,27 @@ pub fn are_games(parts: &[Part]) -> bool {
     are_most(parts, |link| Solutions::read(link).is_ok())
 }
 
-/// Returns true if there are solutions, and all are runs, which only an exercise can grade.
+/// Returns true if most solutions are runs, which only an exercise can grade.
 pub fn are_runs(parts: &[Part]) -> bool {
-    let is_run = |link: &str| ![SHEET_LINK, SOLVED_LINK, LEVEL_LINK].iter().any(|form| link.starts_with(form));
-    let mut solutions = parts.iter().flat_map(Part::solutions).peekable();
-    solutions.peek().is_some() && solutions.all(|solution| is_run(solution.as_str()))
+    are_most(parts, |link| ![SHEET_LINK, SOLVED_LINK, LEVEL_LINK].iter().any(|form| link.starts_with(form)))
+}
+
+/// Returns the exam with the most sheets among the solutions, the first of several. If another exam has sheets too, it
+/// comes with the note that says which one was taken.
+pub fn exam_of_class(exams: &[Exam], parts: &[Part]) -> Option<(Exam, Option<Text>)> {
+    let sheets_of = |exam: &Exam| {
+        parts.iter().flat_map(Part::solutions).filter(|solution| exam.has_sheet(solution.as_str())).count()
+    };
+    let counted: Vec<(&Exam, usize)> = exams.iter().map(|exam| (exam, sheets_of(exam))).collect();
+
+    let &(exam, count) = counted.iter().rev().max_by_key(|(_, count)| *count).filter(|(_, count)| *count > 0)?;
+    let has_rival = counted.iter().any(|(other, count)| *other != exam && *count > 0);
+    Some((exam.clone(), has_rival.then(|| text::exam_with_most(&exam.link(), count))))
 }
 
 /// Returns true if a solution is a sheet of this exam.
 pub fn has_sheet_of(exam: &Exam, parts: &[Part]) -> bool {
-    parts.iter().flat_map(Part::solutions).any(|solution| exam.grade(solution.as_str()).is_ok())
+    parts.iter().flat_map(Part::solutions).any(|solution| exam.has_sheet(solution.as_str()))
 }
 
 fn are_most(parts: &[Part], fits: fn(&str) -> bool) -> bool {
@@ -104,12 +116,33 @@ mod tests {
     use raft_sim_classroom::class_list::steps::finish;
     use raft_sim_classroom::class_list::{Choices, ClassList, Header, Origin};
     use raft_sim_classroom::exercise::Exercise;
+    use raft_sim_classroom::possible_logs::exam::{Level, QuestionKind};
     use raft_sim_scenario::parse;
 
     use super::*;
     use crate::state::scenarios;
 
     const LINKS: &str = include_str!("../../../tests/exercises/two-leaders.txt");
+
+    fn class(links: &[String]) -> [Part; 1] {
+        [finish(Part::of_text(Origin::default(), &links.join("\n"), None))]
+    }
+
+    #[test]
+    fn one_stale_link_neither_chooses_the_exam_nor_hides_that_the_others_are_runs() {
+        let exams = [1, 2].map(|seed| Exam::new(QuestionKind::Mixed, Level::Easy, 3, seed));
+        let sheet = |exam: usize, student| exams[exam].sheet(student).link();
+
+        let (chosen, note) = exam_of_class(&exams, &class(&[sheet(0, 1), sheet(1, 1), sheet(1, 2)])).expect("an exam");
+        assert_eq!(chosen, exams[1]);
+        assert!(note.is_some_and(|note| note.contains(&exams[1].link())));
+        assert_eq!(exam_of_class(&exams, &class(&[sheet(0, 1)])), Some((exams[0].clone(), None)));
+        assert_eq!(exam_of_class(&exams[..1], &class(&[sheet(1, 1)])), None);
+
+        let run = LINKS.lines().next().expect("a link").to_owned();
+        assert!(are_runs(&class(&[run.clone(), run.clone(), sheet(0, 1)])));
+        assert!(!are_runs(&class(&[run, sheet(0, 1), sheet(0, 2)])));
+    }
 
     #[test]
     fn a_row_has_the_text_of_the_run_that_counts() {

@@ -23,6 +23,8 @@ pub const LEVELS: &str = "Levels of the game";
 pub const THIS_LEVEL: &str = "The level on the page";
 /// The label of the field with the numbers of the levels.
 pub const WHICH_LEVELS: &str = "Level numbers";
+/// The label of the levels that were assigned before.
+pub const EARLIER_LEVELS: &str = "Assigned before:";
 /// The columns of the results of an exam.
 pub const EXAM_COLUMNS: [&str; 5] = ["Student", "Points", "Reason", "Same sheet as", "Report"];
 /// The name of the table of misconceptions.
@@ -146,6 +148,15 @@ pub fn which_attempt(names: &str) -> Text {
 /// The choice of the exercise or level that was on the page when the solutions were chosen.
 pub fn earlier(title: &str) -> Text {
     text!("Opened before: {title}", title = Text::verbatim(title))
+}
+
+/// The note on a class whose sheets belong to several stored exams.
+pub fn exam_with_most(link: &str, count: usize) -> Text {
+    text!(
+        "The sheets belong to several of your exams. The page grades with {link}, which has the most ({count}).",
+        link = Text::verbatim(link),
+        count
+    )
 }
 
 /// The name of the button that selects a text.

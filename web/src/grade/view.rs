@@ -21,6 +21,7 @@ use crate::dom::fields::{Labelled, PasteField, SubmitButton};
 use crate::dom::flow::{Each, When};
 use crate::dom::js;
 use crate::dom::version_cards::StorageWarning;
+use crate::host;
 use crate::signal::{WithSome as _, react};
 use crate::state::learning::exam::ChosenExam;
 use crate::state::learning::homework::AssignedLevels;
@@ -65,11 +66,13 @@ pub fn GradeDialog(
                         " "
                         <input
                             type="text"
+                            id="graded-levels"
                             placeholder=verbatim(ALL_LEVELS)
                             prop:value=move || levels.get()
                             on:input=move |event| levels.set(event_target_value(&event))
                         />
                     </Labelled>
+                    <EarlierLevels />
                     <StorageWarning refusal=move || levels.refusal() />
                 </div>
                 // The form folds away once there is a list, to make room for the results.
@@ -105,6 +108,32 @@ pub fn GradeDialog(
                 </When>
             </div>
         </Modal>
+    }
+}
+
+/// The buttons that choose the levels of an earlier homework.
+#[component]
+fn EarlierLevels() -> impl IntoView {
+    let levels = use_page().state::<AssignedLevels>();
+    let earlier = Memo::new(move |_| levels.earlier());
+    let button = move |numbers: String| {
+        let label = verbatim(numbers.clone());
+        let choose = move |_| {
+            levels.set(numbers.clone());
+            host::focus("graded-levels");
+        };
+        view! {
+            " "
+            <button class="small" on:click=choose>
+                {label}
+            </button>
+        }
+    };
+
+    view! {
+        <When holds=move || !earlier.with(Vec::is_empty)>
+            <p>{t(texts::EARLIER_LEVELS)} <Each items=move || earlier.get() children=button /></p>
+        </When>
     }
 }
 

@@ -30,8 +30,8 @@ pub enum Merge {
     Answers,
     /// The lines of the file are added, unless the browser has one with the same first word.
     Lines,
-    /// The run of the file counts unless the browser has an edited one.
-    Autosave,
+    /// The one run that a release up to 0.3.0 has kept becomes a record of recent work.
+    LastRun,
     /// The copy of the file counts only if the browser has none.
     FillIn,
 }
@@ -47,15 +47,19 @@ const VALUES: &[(&str, Kind)] = &[
     ("levels", Work(Merge::Wins)),
     ("sheet.", Work(Merge::Answers)),
     ("embeds", Work(Merge::Lines)),
-    ("last", Work(Merge::Autosave)),
+    ("work.", Work(Merge::FillIn)),
+    ("last", Work(Merge::LastRun)),
     ("chapter", Work(Merge::FillIn)),
     ("chapter.", Work(Merge::FillIn)),
     ("practice", Work(Merge::FillIn)),
     ("homework", Work(Merge::FillIn)),
+    ("homework.earlier", Work(Merge::Lines)),
     ("last.watched", Local),
     ("last.extras", Local),
     ("exam.draft", Local),
     ("exam.open", Local),
+    ("exam.left", Local),
+    ("graded", Local),
     ("entry.", Local),
     ("public-url", Preference),
     ("theme", Preference),

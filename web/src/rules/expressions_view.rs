@@ -22,6 +22,7 @@ use crate::host::{self, scheduler};
 use crate::state::learning::rule_failure::{self, Failure};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Page, use_page};
+use crate::state::run::work::DraftField;
 use crate::text::language::{t, verbatim};
 
 /// True if the search finds a rule by its expression or its reason.
@@ -29,15 +30,16 @@ pub fn has_match(search: RwSignal<String>) -> Memo<bool> {
     Memo::new(move |_| search.with(|search| Rule::all().any(|rule| is_found(rule, search, |text| t(text)))))
 }
 
-/// The button that shows the list, and the list. A search opens it. It also starts open if a rule is edited, except in
-/// a library scenario, and in an exercise, whose solution it would reveal.
+/// The button that shows the list, and the list. A search opens it. It starts open if a field has a typed text.
+/// So it does if a rule is edited, except in a library scenario, and in an exercise, whose solution it would reveal.
 #[component]
 pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();
     let edited = Memo::new(move |_| page.cluster.with(|cluster| cluster.rules.clone()));
 
     let is_own_run = page.library_scenario.get_untracked().is_none() && page.scenario().rules_to_write.is_empty();
-    let starts_open = is_own_run && !edited.with_untracked(Vec::is_empty);
+    let has_draft = page.read(|playback| playback.work().has_rule_draft());
+    let starts_open = has_draft || (is_own_run && !edited.with_untracked(Vec::is_empty));
     let opened = RwSignal::new(starts_open);
     let is_open = move || opened.get() || !search.with(String::is_empty);
 
@@ -66,7 +68,7 @@ struct RuleField {
     /// The expression that the run uses.
     in_force: Memo<String>,
     /// The typed text that has not been run yet.
-    draft: RwSignal<Option<String>>,
+    draft: Memo<Option<String>>,
     /// The words that fit at the cursor, and the bytes that they replace.
     completions: RwSignal<(Vec<String>, Range<usize>)>,
 }
@@ -74,7 +76,12 @@ struct RuleField {
 impl RuleField {
     fn new(page: Page, rule: Rule, edited: Memo<Vec<EditedRule>>) -> RuleField {
         let in_force = Memo::new(move |_| edited.with(|edited| in_force(edited, rule)));
-        RuleField { page, rule, in_force, draft: RwSignal::new(None), completions: RwSignal::default() }
+        let draft = Memo::new(move |_| page.draft(DraftField::Rule(rule.name())));
+        RuleField { page, rule, in_force, draft, completions: RwSignal::default() }
+    }
+
+    fn set_draft(self, text: Option<String>) {
+        self.page.set_draft(DraftField::Rule(self.rule.name()), text);
     }
 
     fn id(self) -> String {
@@ -95,7 +102,7 @@ impl RuleField {
         let cursor = js::number(&event.target().into(), "selectionStart") as usize;
 
         self.completions.set(offers(self.rule, &text, cursor));
-        self.draft.set(Some(text));
+        self.set_draft(Some(text));
     }
 
     fn accept_completion(self, word: &str) {
@@ -103,7 +110,7 @@ impl RuleField {
         let (_, range) = self.completions.get_untracked();
         if text.get(range.clone()).is_some() {
             text.replace_range(range, word);
-            self.draft.set(Some(text));
+            self.set_draft(Some(text));
         }
 
         self.completions.set(Default::default());
@@ -118,7 +125,7 @@ impl RuleField {
     }
 
     fn run_with(self, edit: EditedRule) {
-        self.draft.set(None);
+        self.set_draft(None);
         self.completions.set(Default::default());
 
         let run = self.page.scenario();

@@ -13,11 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::Sheet;
 
-use super::{ReadError, autosave, merge};
+use super::{ReadError, merge};
 use crate::host::storage::{self, Refusal};
 use crate::host::stored_values::{self, Kind, Merge};
 use crate::host::versions;
 use crate::state::raw_json;
+use crate::state::recent::earlier;
 
 const FIELD: &str = "values";
 
@@ -111,8 +112,7 @@ fn copies_of(name: &str, merge: Merge) -> Vec<String> {
                 versions::unstored().into_iter().filter(|(own, text)| *own == name && !stored.contains(text));
             [unstored.map(|(_, text)| text).collect(), stored].concat()
         }
-        Merge::Autosave => Vec::from_iter(autosave::edited_link()),
-        Merge::Wins | Merge::Answers | Merge::Lines | Merge::FillIn => {
+        Merge::LastRun | Merge::Wins | Merge::Answers | Merge::Lines | Merge::FillIn => {
             storage::names_of(name).iter().map(|name| storage::read(name).text).collect()
         }
     };
@@ -143,10 +143,7 @@ fn join(name: &str, merge: Merge, copies: &[String]) -> Result<(), Failure> {
             join_each(&storage::usable_name(name, |link| Sheet::read(link).is_ok()), copies, merge::answers)
         }
         Merge::Lines => join_each(name, copies, merge::lines),
-        Merge::Autosave => match copies.iter().find(|link| autosave::can_open(link)) {
-            Some(link) => Ok(autosave::fill_in(link)?),
-            None => Err(Failure::Unknown),
-        },
+        Merge::LastRun => copies.iter().try_for_each(|link| Ok(earlier::import(link).ok_or(Failure::Unknown)??)),
         Merge::FillIn => fill_in(name, copies),
     }
 }

@@ -30,6 +30,7 @@ use super::{CheckedRuns, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList};
 use crate::state::learning::progress::Done;
 use crate::state::raw_json::{self, read_string, write_string};
 use crate::state::run::stored_extras::{self, LONGEST_NAME, StoredExtras, clean, link_error};
+use crate::state::run::work::Work;
 
 /// The end of the year 9999, in milliseconds since 1970. No real clock is past it.
 const TIMESTAMP_LIMIT: u64 = 253_402_300_800_000;
@@ -210,7 +211,7 @@ pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
         share_link::decode(&extras.exercise).map_err(|error| SavedRunError::Link(link_error(&error)))?;
     }
 
-    let other_fields = raw_json::other_fields(text, &[&RUN_FIELDS[..], &stored_extras::FIELDS].concat());
+    let other_fields = raw_json::other_fields(text, &[&RUN_FIELDS[..], &stored_extras::FIELDS, &Work::FIELDS].concat());
     let run = SavedRun { name, at, link: link.into(), extras, other_fields, ..SavedRun::default() };
     run.with_story_of(&item).ok_or(SavedRunError::Story)
 }

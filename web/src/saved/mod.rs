@@ -2,19 +2,19 @@
 //! `backup` adds all other work to the exported file.
 
 pub(crate) mod shelf;
-pub(crate) mod last_run;
 mod json;
 mod checked_runs;
 pub mod merge;
 mod backup;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
-pub(crate) mod autosave;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod offer_view;
 pub(crate) mod store;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod stories_view;
+#[cfg(target_arch = "wasm32")]
+mod recent_view;
 mod stories;
 #[cfg(test)]
 mod newer_releases;

@@ -5,7 +5,6 @@
 use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text::Text;
 
-use super::autosave::fragment;
 use super::backup::Values;
 use super::store::{self, change_list, load_list, recover};
 use super::{CheckedRuns, Full, SavedRun, SavedRunList, text as texts};
@@ -14,6 +13,8 @@ use crate::host::{self, scheduler};
 use crate::signal::{SetIfNew as _, *};
 use crate::state::learning::progress::{self, Done};
 use crate::state::page::Page;
+use crate::state::recent::record::{self, Life, Record};
+use crate::state::recent::{self, offer};
 use crate::state::run::stored_extras::clean;
 use crate::text::common;
 use crate::text::language::t;
@@ -30,13 +31,38 @@ pub(super) fn storage_warning() -> Option<&'static str> {
 #[derive(Clone, Default)]
 pub struct Status {
     pub text: Text,
-    /// The run that was just deleted, with its index.
-    pub undo: Option<(usize, SavedRun)>,
+    pub undo: Option<Deleted>,
+}
+
+/// The work that was just deleted.
+#[derive(Clone)]
+pub enum Deleted {
+    /// A saved run, with its index.
+    Run(usize, Box<SavedRun>),
+    Record(Box<Record>),
+}
+
+impl Deleted {
+    fn text(&self) -> Text {
+        match self {
+            Deleted::Run(_, run) => common::deleted(&run.name),
+            Deleted::Record(record) => common::deleted(&texts::name_of(record)),
+        }
+    }
+}
+
+/// Returns the records that the list shows.
+fn listed_records() -> Vec<Record> {
+    record::all().into_iter().filter(|record| record.life != Life::Pointer).collect()
 }
 
 impl Status {
     fn of(text: impl Into<Text>) -> Status {
         Status { text: text.into(), undo: None }
+    }
+
+    fn after(deleted: Deleted) -> Status {
+        Status { text: deleted.text(), undo: Some(deleted) }
     }
 }
 
@@ -45,6 +71,8 @@ impl Status {
 pub struct Shelf {
     pub page: Page,
     pub list: RwSignal<SavedRunList>,
+    /// The recent work, the newest first.
+    pub recent: RwSignal<Vec<Record>>,
     /// False until `list` has the stored runs.
     pub is_loaded: RwSignal<bool>,
     /// The number of runs that [`Shelf::after_check`] has yet to check.
@@ -61,11 +89,13 @@ pub struct Shelf {
 impl Shelf {
     /// Reads the saved work, and follows other tabs while the current owner exists.
     pub fn open(page: Page) -> Shelf {
+        recent::store(page);
         let about_other_lists = recover(page);
         let first_message = storage_warning().or(about_other_lists).unwrap_or_default();
         let state = Shelf {
             page,
             list: RwSignal::default(),
+            recent: RwSignal::new(listed_records()),
             is_loaded: RwSignal::new(false),
             unchecked: RwSignal::new(0),
             values: RwSignal::new(Values::of_browser()),
@@ -139,6 +169,7 @@ impl Shelf {
     pub fn reload(self) {
         self.done.set_if_new(progress::done());
         self.values.set_if_new(Values::of_browser());
+        self.recent.set_if_new(listed_records());
 
         // A check in progress ends with the list as it is then.
         if self.unchecked.get_untracked() == 0 {
@@ -152,7 +183,7 @@ impl Shelf {
         if self.renaming.try_get_untracked() == Some(None) && self.list.with_untracked(|shown| *shown != list) {
             self.list.set(list);
             self.status.update(|status| {
-                let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
+                let deleted = status.undo.as_ref().map(Deleted::text);
                 status.text = Text::sentences([texts::FOLLOWS.into(), deleted.unwrap_or_default()]);
             });
         }
@@ -167,7 +198,8 @@ impl Shelf {
     pub fn save(self, name: &str) {
         let name = clean(name);
         let name = if name.is_empty() { common::UNTITLED.to_owned() } else { name };
-        let link = fragment(self.page);
+        let link = self.page.link();
+        let link = link.find('#').map_or_else(String::new, |at| link[at..].to_owned());
         if decode(&link).is_err() {
             return self.show_error(texts::TOO_LONG);
         }
@@ -211,17 +243,32 @@ impl Shelf {
     /// Deletes a run, and offers to restore it.
     pub fn delete(self, run: SavedRun) {
         self.change(move |list| match list.runs.iter().position(|stored| *stored == run) {
-            Some(index) => Status { text: common::deleted(&run.name), undo: Some((index, list.runs.remove(index))) },
+            Some(index) => Status::after(Deleted::Run(index, list.runs.remove(index).into())),
             None => Status::of(texts::GONE),
         });
     }
 
-    /// Puts a deleted run back.
-    pub fn restore(self, index: usize, run: SavedRun) {
-        self.change(move |list| match list.restore(index, &run) {
-            Ok(()) => Status::default(),
-            Err(Full) => Status::of(texts::full()),
-        });
+    /// Deletes a record, and offers to restore it.
+    pub fn delete_record(self, record: Record) {
+        record::delete(&record.key);
+        offer::withdraw(self.page);
+        self.status.set(Status::after(Deleted::Record(record.into())));
+        self.reload();
+    }
+
+    /// Puts deleted work back.
+    pub fn restore(self, deleted: Deleted) {
+        match deleted {
+            Deleted::Run(index, run) => self.change(move |list| match list.restore(index, &run) {
+                Ok(()) => Status::default(),
+                Err(Full) => Status::of(texts::full()),
+            }),
+            Deleted::Record(record) => {
+                let is_full = record.store() == Err(Refusal::Full);
+                self.status.set(if is_full { Status::of(texts::STORE_FULL) } else { Status::default() });
+                self.reload();
+            }
+        }
     }
 
     /// Adds the work in the text of a backup.

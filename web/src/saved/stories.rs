@@ -45,7 +45,8 @@ impl SavedRun {
         let has_branch = |branch| ours.branches.iter().any(|known| known.has_content_of(branch));
         let texts = [(&ours.name, &theirs.name), (&ours.servers, &theirs.servers), (&ours.role, &theirs.role)];
         let has_texts = texts.iter().all(|(ours, theirs)| theirs.is_empty() || ours == theirs);
-        is_same_run && has_texts && theirs.branches.iter().all(has_branch)
+        let has_drafts = theirs.work.drafts.iter().all(|draft| ours.work.drafts.contains(draft));
+        is_same_run && has_texts && has_drafts && theirs.branches.iter().all(has_branch)
     }
 
     /// Adds the JSON fields of a story.

@@ -1,9 +1,8 @@
 //! The latest saved stories, which a new whiteboard lists.
 
-use js_sys::Date;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsValue;
 
+use super::offer_view::date_of;
 use super::{SavedRun, store};
 use crate::components::modal::DialogButton;
 use crate::dom::flow::{Each, When};
@@ -12,16 +11,9 @@ use crate::signal::{SetIfNew as _, react};
 use crate::state::page::tasks::Task;
 use crate::state::page::{Dialog, use_page};
 use crate::text::language::t;
-use crate::text::language_choice;
 
 /// The number of stories in the short list. The dialog has all.
 const MAX_LISTED: usize = 3;
-
-/// Returns the time at which a run was saved, in the language of the page.
-pub(super) fn time_of(run: &SavedRun) -> String {
-    let when = Date::new(&JsValue::from_f64(run.at as f64));
-    when.to_locale_string(&language_choice::tag(), &JsValue::UNDEFINED).as_string().unwrap_or_default()
-}
 
 /// The list, which disappears once the new story is saved.
 #[component]
@@ -44,7 +36,7 @@ pub fn RecentStories() -> impl IntoView {
             <li>
                 <button class="kept-open" on:click=move |_| _ = page.dispatch(Task::OpenLink(link.clone()))>
                     <bdi>{run.name.clone()}</bdi>
-                    <small>{time_of(&run)}</small>
+                    <small>{date_of(run.at)}</small>
                 </button>
             </li>
         }

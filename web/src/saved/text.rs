@@ -1,6 +1,7 @@
 //! The texts about saved runs.
 
 use super::{MAX_RUNS, Merged};
+use crate::state::recent::record::Record;
 use crate::text::common;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -8,7 +9,7 @@ use raft_sim_scenario::text::Text;
 /// The title of the dialog.
 pub const TITLE: &str = "Saved work";
 /// The explanation of saving.
-pub const ABOUT: &str = "Runs are saved only in this browser. Each run is saved as a link, together with its other branches. Nothing is sent to a server.";
+pub const ABOUT: &str = "This browser keeps your work by itself. To keep one version of a run for good, save it under a name. Nothing is sent to a server.";
 /// The same on the whiteboard.
 pub const ABOUT_STORIES: &str = "Each edit of a story is saved, but only in this browser. Nothing is sent to a server.";
 /// The label of the field for a name.
@@ -16,7 +17,11 @@ pub const NAME: &str = "Name of this run";
 /// The button that saves the current run.
 pub const SAVE: &str = "Save this run";
 /// The label of the list.
-pub const LIST: &str = "Saved work in this browser";
+pub const LIST: &str = "Saved runs and stories";
+/// The label of the list that the page keeps by itself.
+pub const RECENT: &str = "Recent work";
+/// The note on a record that makes room for newer ones.
+pub const PASSING: &str = "Kept until newer work needs the room";
 /// The message for an empty list.
 pub const NONE: &str = "Nothing is saved yet.";
 /// The button that renames a run.
@@ -57,6 +62,10 @@ pub const TOO_LONG: &str = "This run is too long for a link. Share its text inst
 pub const OFFER_TO_CONTINUE: &str = "Continue where you left off?";
 /// The button that continues the last run.
 pub const CONTINUE: &str = "Continue";
+/// The line on a document on which this browser has work.
+pub const HAS_WORKED: &str = "You have earlier work on this.";
+/// The button that opens that work.
+pub const RESUME_WORK: &str = "Open my work";
 /// The message about a new version.
 pub const NEW_VERSION: &str = "A new version is available.";
 /// The note that the run, or a link that did not open, stays when the page is reloaded.
@@ -116,7 +125,12 @@ pub fn of(action: &'static str, name: &str) -> Text {
     text!("{action}: {name}", action, name = Text::verbatim(name))
 }
 
-/// Returns the title of a run with its time.
-pub fn at(title: &str, moment: String) -> Text {
-    text!("{title}, at {moment}", title = title.to_owned(), moment)
+/// Returns the name of a record.
+pub fn name_of(record: &Record) -> String {
+    if record.name.is_empty() { common::UNTITLED.into() } else { record.name.clone() }
+}
+
+/// Returns the button that lists the older records, too.
+pub fn show_all(count: usize) -> Text {
+    text!("Show all {count}", count)
 }

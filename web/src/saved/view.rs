@@ -8,9 +8,10 @@ use leptos::web_sys::{File, KeyboardEvent};
 use raft_sim_engine::share_link::route::Place;
 
 use super::backup::Values;
+use super::offer_view::date_of;
+use super::recent_view::RecentWork;
 use super::shelf::Shelf;
 use super::store::{self};
-use super::stories_view::time_of;
 use super::{MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::copy_and_save::file_url;
@@ -90,14 +91,14 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
         import(state, file);
     }
 
-    // A story on the whiteboard needs no form. The sandbox keeps it, because its autosave omits the other branches.
-    let is_autosaved = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
+    // A story on the whiteboard needs no form. The sandbox keeps it, because a saved story lacks the other branches.
+    let saves_itself = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
     let begin_story = move |_| page.leave_dialog(move || _ = page.go(Place::Board(String::new())));
 
     view! {
-        <p>{t(if is_autosaved { texts::ABOUT_STORIES } else { texts::ABOUT })}</p>
-        {(can_save && !is_autosaved).then(|| view! { <SaveRunForm state /> })}
-        <When holds=move || is_autosaved>
+        <p>{t(if saves_itself { texts::ABOUT_STORIES } else { texts::ABOUT })}</p>
+        {(can_save && !saves_itself).then(|| view! { <SaveRunForm state /> })}
+        <When holds=move || saves_itself>
             <div class="with">
                 <button id="kept-name" on:click=begin_story>
                     {t("New story")}
@@ -105,6 +106,7 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
             </div>
         </When>
         <SavedWorkStatus state />
+        <RecentWork state />
         <SavedRunItems state />
         <When holds=move || state.is_loaded.get()>
             <SavedRunFiles state />
@@ -142,9 +144,9 @@ fn SaveRunForm(state: Shelf) -> impl IntoView {
 #[component]
 fn SavedWorkStatus(state: Shelf) -> impl IntoView {
     let undo = move || {
-        let (index, run) = state.status.with(|status| status.undo.clone())?;
+        let deleted = state.status.with(|status| status.undo.clone())?;
         let restore = move |_| {
-            state.restore(index, run.clone());
+            state.restore(deleted.clone());
             host::focus("kept-name");
         };
         Some(view! {
@@ -185,7 +187,8 @@ fn SavedRunItems(state: Shelf) -> impl IntoView {
             false if run.unread.is_some() => view! { <UnreadRunItem state run /> }.into_any(),
             false => view! { <SavedRunItem state index run /> }.into_any(),
         };
-        view! { <ul class="kept">{list.runs.into_iter().enumerate().map(item).collect_view()}</ul> }.into_any()
+        view! { <ul class="kept saved-runs">{list.runs.into_iter().enumerate().map(item).collect_view()}</ul> }
+            .into_any()
     };
 
     view! {
@@ -222,7 +225,7 @@ fn SavedRunItem(state: Shelf, index: usize, run: SavedRun) -> impl IntoView {
         host::focus_soon("kept-name");
     };
 
-    let saved_at = time_of(&run);
+    let saved_at = date_of(run.at);
     let other_branches = (!run.extras.branches.is_empty())
         .then(|| view! { <small>{t(common::other_branches(run.extras.branches.len()))}</small> });
     view! {

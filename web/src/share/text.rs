@@ -14,6 +14,9 @@ pub const STUDENTS: &str = "The exercise for your students";
 pub const SOLUTION: &str = "Your solution: send this link to your teacher";
 /// The link of a run that does not solve its exercise.
 pub const ATTEMPT: &str = "Your attempt: this link does not solve the exercise";
+/// The content of that link after a wrong rule.
+pub const OF_ATTEMPT: &str =
+    "This link contains the exercise with your rule and your answers, and not the run in which the rule fails.";
 /// The label of the moment at which a figure starts.
 pub const STARTS: &str = "Starts at";
 /// The first moment of the run.

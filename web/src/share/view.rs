@@ -1,6 +1,7 @@
 //! The share dialog: the run as a link, a QR code, course material, one file, and an export.
 
 use leptos::prelude::*;
+use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 
 use super::export::ExportForm;
@@ -22,14 +23,27 @@ use crate::state::sharing::shared_run::Shared;
 use crate::text::language::t;
 
 /// The dialog that shares the run. `lacks` describes the parts that the link leaves out, `shared` is the meaning of
-/// the link in an exercise, and `slides` creates the form with the slides.
+/// the link in an exercise, `gaps` are the warnings about unfinished work, and `slides` creates the form with the slides.
 #[component]
-pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(into)] slides: ViewFn) -> impl IntoView {
+pub fn ShareDialog(
+    lacks: Option<&'static str>,
+    shared: Option<Shared>,
+    gaps: Vec<Text>,
+    #[prop(into)] slides: ViewFn,
+) -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
 
+    // A counterexample lacks the task and the written answers, so the link has the attempt in its place.
+    let attempt = if let Some(Shared::Counterexample(route, _)) = &shared { Some(route.clone()) } else { None };
+    let is_of_run = attempt.is_none();
+    let attempt = StoredValue::new_local(attempt);
+
     let is_story = RwSignal::new(subject_view::begins_with_story(page));
     let link = Memo::new(move |_| {
+        if let Some(route) = attempt.get_value() {
+            return link_base::get() + &route.to_string();
+        }
         // A new title is another version of the run, which notifies this signal too.
         page.moment.track();
         let moment = if is_story.get() { LinkedMoment::Beginning } else { subject_view::present_moment(page) };
@@ -40,34 +54,36 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
 
     let text = move || {
         page.title.track();
-        page.text()
+        match attempt.get_value().map(|route| route.place) {
+            Some(Place::Scenario(attempt)) => raft_sim_scenario::format(&attempt),
+            _ => page.text(),
+        }
     };
     let description = move || {
         link.track();
-        subject_view::description(page, is_story.get())
+        if is_of_run { subject_view::description(page, is_story.get()) } else { texts::OF_ATTEMPT.into() }
     };
 
     let is_solution = !matches!(shared, Some(Shared::Exercise(_)) | None);
-    // An exercise can have a link beside that of the run: the one to hand out, or the one to hand in.
-    let (other, link_label, verdict) = match shared {
-        Some(Shared::Exercise(route)) => (Some((texts::STUDENTS, route)), "Link", None),
+    let (students_route, link_label, verdict) = match shared {
+        Some(Shared::Exercise(route)) => (Some(route), "Link", None),
         Some(Shared::Solution(verdict)) => (None, texts::SOLUTION, Some(verdict_line(true, verdict))),
-        Some(Shared::Unsolved(reason)) => (None, texts::ATTEMPT, Some(verdict_line(false, reason))),
-        Some(Shared::Counterexample(route, reason)) => {
-            (Some((texts::ATTEMPT, route)), "Link", Some(verdict_line(false, reason)))
+        Some(Shared::Unsolved(reason) | Shared::Counterexample(_, reason)) => {
+            (None, texts::ATTEMPT, Some(verdict_line(false, reason)))
         }
         None => (None, "Link", None),
     };
-    let (other_name, other_route) = other.unzip();
-    let other_route = StoredValue::new_local(other_route);
-    let other_link = move || other_route.get_value().map(|route| link_base::get() + &route.to_string());
-    let other_field = other_name.map(|name| {
-        view! { <CopyField id="students-link" name text=move || other_link().unwrap_or_default() /> }
+    let has_students_link = students_route.is_some();
+    let students_route = StoredValue::new_local(students_route);
+    let students_link = move || students_route.get_value().map(|route| link_base::get() + &route.to_string());
+    let students_field = has_students_link.then(|| {
+        view! { <CopyField id="students-link" name=texts::STUDENTS text=move || students_link().unwrap_or_default() /> }
     });
+    let gaps = gaps.into_iter().map(|gap| view! { <p class="warm share-gap">{t(gap)}</p> }).collect_view();
 
     let file = Callback::new(move |()| OneFile {
         title: page.shared_title(""),
-        link: other_link().unwrap_or_else(|| link.get()),
+        link: students_link().unwrap_or_else(|| link.get()),
     });
     let notice = move || {
         view! {
@@ -80,12 +96,19 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
     view! {
         <Modal title="Share this run" has_fields=true notice>
             <CaptionWarning />
-            <TitleField name="Title" />
-            <SubjectChoice is_story />
+            {is_of_run
+                .then(|| {
+                    view! {
+                        <TitleField name="Title" />
+                        <SubjectChoice is_story />
+                    }
+                })}
             <p>{move || t(description())}</p>
-            {other_field}
+            {students_field}
             {verdict}
-            {link_with_preview(page, link_label, link, is_too_long, is_story, lacks)}
+            {gaps}
+            {link_field(link_label, link, is_too_long, lacks)}
+            {is_of_run.then(|| preview(page, link, is_too_long, is_story))}
             <QrCodeField link>
                 <DialogButton dialog=Dialog::SavedWork words=texts::KEEP />
             </QrCodeField>
@@ -102,13 +125,11 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
     }
 }
 
-/// Returns the field with the link and its warnings, followed by what the recipient gets.
-fn link_with_preview(
-    page: Page,
+/// Returns the field with the link and its warnings.
+fn link_field(
     name: &'static str,
     link: Memo<String>,
     is_too_long: Memo<bool>,
-    is_story: RwSignal<bool>,
     lacks: Option<&'static str>,
 ) -> impl IntoView {
     let notes = move || {
@@ -122,6 +143,11 @@ fn link_with_preview(
         }
     };
 
+    view! { <CopyField id="share-link" name text=move || link.get() notes /> }
+}
+
+/// Returns what the recipient of the link gets.
+fn preview(page: Page, link: Memo<String>, is_too_long: Memo<bool>, is_story: RwSignal<bool>) -> impl IntoView {
     // The preview has the picture and the words of a story or a sandbox, which a seek has yet to reach.
     let is_seeking = Memo::new(move |_| page.watch(Playback::is_seeking));
     // No link contains a program, so the recipient does not get its picture.
@@ -129,10 +155,7 @@ fn link_with_preview(
     let has_preview = move || is_whole && !is_too_long.get() && !page.has_lesson() && !is_seeking.get();
     let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
 
-    view! {
-        <CopyField id="share-link" name text=move || link.get() notes />
-        <Anew view=preview />
-    }
+    view! { <Anew view=preview /> }
 }
 
 /// Returns the button that saves the page with this run as one HTML file.

@@ -6,6 +6,7 @@ pub(crate) mod page;
 pub mod playback;
 pub mod run;
 pub mod place;
+pub(crate) mod recent;
 pub mod workspace;
 pub mod selection;
 pub mod story;

@@ -69,7 +69,9 @@ use crate::drawing::history::History;
 use auto_pace::AutoPace;
 use drive::Drive;
 use edit::GuardedTimeline;
-pub use edit::{Applied, BranchEdit, Cause, Edit, Travel, TypedCaptions, UndoHistory, for_program};
+pub use edit::{
+    Applied, BranchEdit, Cause, Edit, StoryVersion, Travel, TypedCaptions, UndoHistory, UndoStep, for_program,
+};
 pub use exercise::attempt_behind;
 use following::Following;
 use halts::Halts;
@@ -202,8 +204,8 @@ impl Playback {
         self.timeline.scenario()
     }
 
-    /// Returns the scenario as the user's own links have it: the URL, and saved work. A story of the library lacks its
-    /// line `supplied` there while that hides nothing.
+    /// Returns the scenario as the user's own links have it, in the history and in saved work. A story of the library
+    /// lacks its line `supplied` there while that hides nothing.
     pub fn linked_scenario(&self) -> Arc<Scenario> {
         self.version.linked()
     }

@@ -59,7 +59,7 @@ pub fn BranchesCard() -> impl IntoView {
     };
 
     let is_full = move || {
-        page.track_branches();
+        page.track_extras();
         let unnamed = page.read(|playback| playback.branches().iter().filter(|branch| branch.name.is_empty()).count());
         unnamed >= MOST_UNNAMED_BRANCHES
     };

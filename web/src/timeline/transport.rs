@@ -2,6 +2,7 @@
 
 use leptos::html;
 use leptos::prelude::*;
+use raft_sim_engine::share_link::View;
 use raft_sim_scenario::text;
 
 use crate::components::mode_switch::ModeSwitch;
@@ -196,7 +197,8 @@ pub fn PlaygroundLink() -> impl IntoView {
     // The link is created only when the pointer or the focus reaches it. Updating it constantly would be slow.
     let update_href = move || {
         if let Some(link) = link.get_untracked() {
-            link.set_href(&page.link());
+            let has_secret = page.scenario().has_sample_solution();
+            link.set_href(&if has_secret { page.link_at(View::default()) } else { page.link() });
         }
     };
 

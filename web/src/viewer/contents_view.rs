@@ -164,12 +164,7 @@ fn keep_running(page: Page) {
     page.unfold_story();
 
     if !page.embed_options.readonly && page.world(|world| world.settings().network() == Network::Manual) {
-        let was_edited = page.is_edited();
-        page.apply(Edit::LetFlow);
-        // Watching is no edit, so it must not replace the autosave.
-        if !was_edited {
-            page.mark_unedited();
-        }
+        page.without_edit(|| _ = page.apply(Edit::LetFlow));
     }
 
     page.play();

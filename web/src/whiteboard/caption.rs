@@ -15,7 +15,7 @@ use raft_sim_scenario::{Scenario, Step};
 use super::{sandbox, session};
 use crate::signal::*;
 use crate::state::page::Page;
-use crate::state::playback::{Edit, Playback, TypedCaptions};
+use crate::state::playback::{Edit, Playback, TypedCaptions, UndoStep};
 use crate::text::common;
 
 /// A caption that the author can type.
@@ -77,7 +77,15 @@ impl Caption {
 
     /// Saves a half-typed text, or discards it for `None`.
     pub fn set_draft(&self, page: Page, typed: Option<String>) {
-        edit(page, |editor| match self {
+        let length = |text: Option<&str>| text.map_or(0, |text| text.chars().count());
+        let removes_several_chars = length(typed.as_deref()) + 1 < length(untrack(|| self.draft(page)).as_deref());
+        let step = match typed {
+            None => UndoStep::Own,
+            Some(_) if removes_several_chars => UndoStep::TypingAnew,
+            Some(_) => UndoStep::Typing,
+        };
+
+        edit(page, step, |editor| match self {
             Caption::Note(_, text) => editor.type_note(text, typed.clone()),
             _ => editor.type_caption(self.stop(), typed.clone()),
         });
@@ -90,13 +98,12 @@ impl Caption {
     pub fn keep(&self, page: Page, typed: &str, selected: Option<&Pointer>) {
         let is_by_hand = page.read(Playback::is_by_hand);
 
-        edit(page, |editor| {
+        edit(page, UndoStep::Own, |editor| {
             let change = match self.line() {
                 None => Edit::AddStop(typed.into()),
                 Some(_) if is_by_hand => Edit::CaptionHere(typed.into()),
                 Some(line) => Edit::Caption(line, typed.into()),
             };
-            keep_for_undo(page, editor);
             if !page.apply(change) {
                 return;
             }
@@ -146,8 +153,7 @@ pub(super) fn keep_drafts(page: Page) -> bool {
     }
 
     let mut is_kept = true;
-    session::edit_caption(page, |editor| {
-        keep_for_undo(page, editor);
+    session::edit_caption(page, UndoStep::Own, |editor| {
         is_kept = page.apply(Edit::TypedCaptions(TypedCaptions::of(editor)));
         if is_kept {
             editor.keep_typed_captions(&page.scenario(), session::cursor(page));
@@ -156,14 +162,8 @@ pub(super) fn keep_drafts(page: Page) -> bool {
     is_kept
 }
 
-/// Lets the sandbox's Undo restore the editor's drafts together with the run before the next edit: see
-/// [`sandbox::travel`].
-pub(super) fn keep_for_undo(page: Page, editor: &Editor) {
-    page.update(|model| model.playback.undo.story = Some(editor.drawing().clone()));
-}
-
-fn edit(page: Page, change: impl FnMut(&mut Editor)) {
-    session::edit_caption(page, change);
+fn edit(page: Page, step: UndoStep, change: impl FnMut(&mut Editor)) {
+    session::edit_caption(page, step, change);
 
     // Open the sandbox's story editor, so that the author can go on there. This excludes exercises, and *drawn*
     // stories, which were made on the whiteboard: the sandbox plays only a copy of those.

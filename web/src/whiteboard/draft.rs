@@ -20,6 +20,7 @@ use crate::host::{self, scheduler};
 use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
+use crate::state::run::work::DraftField;
 use crate::text::common;
 
 /// The state of the table.
@@ -134,7 +135,8 @@ fn begin_visit(page: Page, store: StoryStore) {
     let has_only_start = page.now() == Time::ZERO && scenario.steps.len() == Setup::steps_in(&scenario);
     // An embed opens with the table only for a `#logs=` link.
     let may_open = !page.is_embed || shows_answers.get();
-    is_open.set(is_drawable(page) && has_only_start && may_open);
+    let has_typed_table = page.draft(DraftField::Table).is_some();
+    is_open.set(is_drawable(page) && (has_only_start || has_typed_table) && may_open);
 }
 
 /// Goes to the start, and opens its table.

@@ -1,7 +1,7 @@
 //! The whiteboard: any run, moved by hand, with captions that become a link, an embed and slides.
 //!
-//! The story is the scenario of the run, so the URL, the Text tab and all exports follow it. Its edits and their
-//! history are in `raft_sim_classroom::whiteboard`, and the rows with their piles are those of the game. The sandbox
+//! The story is the scenario of the run, so the URL, the Text tab and all exports follow it. Its edits are
+//! in `raft_sim_classroom::whiteboard`, and the rows with their piles are those of the game. The sandbox
 //! shows the same caption field and strip of stops.
 
 pub mod text;

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast as _;
 use leptos::web_sys::{HtmlElement, KeyboardEvent};
-use raft_sim_classroom::whiteboard::{Editor, Setup, caption_of, move_in_words};
+use raft_sim_classroom::whiteboard::{Setup, caption_of, move_in_words};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Step, Trigger, text};
@@ -17,6 +17,8 @@ use crate::dom::{browser, js};
 use crate::host::scheduler;
 use crate::signal::react;
 use crate::state::page::{Page, use_page};
+use crate::state::playback::Travel;
+use crate::state::run::undo;
 use crate::text::language::t;
 
 /// The fields whose text is part of the story. All others keep the browser's own undo.
@@ -178,11 +180,9 @@ pub(super) fn leave_field() -> Option<HtmlElement> {
 }
 
 /// Undoes or redoes an edit.
-fn step_history(page: Page, undo_or_redo: fn(&mut Editor)) {
+fn step_history(page: Page, travel: Travel) {
     let field = leave_field();
-    page.hide_menu();
-    draft::draft(page).refusal.set(None);
-    session::edit(page, undo_or_redo);
+    story::travel(page, travel);
 
     scheduler::soon(move || {
         if let Some(field) = &field {
@@ -202,29 +202,27 @@ pub(super) fn HistoryButtons() -> impl IntoView {
             |selector| browser::target(&event).is_some_and(|target| browser::closest(&target, selector).is_some());
         let keeps_browser_undo = is_in("dialog, textarea, input:not([type=checkbox])") && !is_in(STORY_FIELDS);
         let is_shortcut = (key.ctrl_key() || key.meta_key()) && !key.alt_key();
-        if !is_shortcut || keeps_browser_undo {
+        // Outside a field, the page has usually executed the command already.
+        if !is_shortcut || keeps_browser_undo || event.default_prevented() {
             return;
         }
 
         match key.key().as_str() {
-            "z" | "Z" if key.shift_key() => step_history(page, Editor::redo),
-            "z" | "Z" => step_history(page, Editor::undo),
-            "y" | "Y" if key.ctrl_key() => step_history(page, Editor::redo),
+            "z" | "Z" if key.shift_key() => step_history(page, Travel::Redo),
+            "z" | "Z" => step_history(page, Travel::Undo),
+            "y" | "Y" if key.ctrl_key() => step_history(page, Travel::Redo),
             _ => return,
         }
         event.prevent_default();
     });
 
-    let button = move |words: &'static str,
-                       keys: &'static str,
-                       is_enabled: fn(&Editor) -> bool,
-                       undo_or_redo: fn(&mut Editor)| {
+    let button = move |words: &'static str, keys: &'static str, travel: Travel| {
         view! {
             <button
                 class="undo"
                 aria-keyshortcuts=keys
-                aria-disabled=move || session::read(page, |session| !is_enabled(&session.editor)).to_string()
-                on:click=move |_| step_history(page, undo_or_redo)
+                aria-disabled=move || (!undo::is_possible(page, travel)).to_string()
+                on:click=move |_| step_history(page, travel)
             >
                 {t(words)}
             </button>
@@ -232,7 +230,7 @@ pub(super) fn HistoryButtons() -> impl IntoView {
     };
 
     view! {
-        {button("Undo", "Control+Z", Editor::can_undo, Editor::undo)}
-        {button("Redo", "Control+Shift+Z", Editor::can_redo, Editor::redo)}
+        {button("Undo", "Control+Z", Travel::Undo)}
+        {button("Redo", "Control+Shift+Z", Travel::Redo)}
     }
 }

@@ -4,31 +4,11 @@ use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_engine::share_link::route::Frame;
 use raft_sim_scenario::text;
 
-use super::caption;
 use super::session::{self, Session, StoryStore};
 use crate::signal::*;
 use crate::state::page::{Page, Topic};
 use crate::state::place::activity::Layout;
-use crate::state::playback::Travel;
-use crate::state::run::undo;
 use crate::state::workspace::STOPS;
-
-/// Undoes or redoes the last change of the sandbox.
-///
-/// The session follows most changes by itself. Undoing the edit of a caption must also restore the editor's story, or
-/// the session would treat the caption as lost (see [`loses_captions`]), and its draft would not come back.
-pub fn travel(page: Page, travel: Travel) {
-    let story_to_restore = page.read(|playback| playback.undo.next(travel)?.story.clone());
-    match story_to_restore {
-        Some(story) if session::is_current(page) => session::edit_caption(page, |editor| {
-            // The present story goes into the history, for the step in the opposite direction.
-            caption::keep_for_undo(page, editor);
-            undo::travel(page, travel);
-            editor.restore(story.clone(), session::cursor(page));
-        }),
-        _ => undo::travel(page, travel),
-    }
-}
 
 /// Returns true in the sandbox, also during a presentation, and subscribes to this.
 pub(super) fn is_open(page: Page) -> bool {

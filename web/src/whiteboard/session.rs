@@ -1,12 +1,15 @@
-//! The editing session of the open story, which keeps three copies of the story in step.
+//! The editing session of the open story: its editor, and its saved version.
 //!
 //! ```text
-//! run on the page ── follow_run ──▶ Editor ──── save ────▶ store
-//!                 ◀──── show ──────        ◀── catch_up ──
+//! open run ── follow_run ──▶ Editor ──── save ────▶ store
+//!          ◀──── show ──────        ◀── catch_up ──
 //! ```
 //!
-//! The whiteboard and the sandbox share the session, so a story keeps its id, drafts and history from one to the other.
-//! When the author turns to another story, a session with an id is *parked* with its undo history until they return.
+//! Each change of the editor is an edit of the open run, which has the only history. After Undo, the editor takes the
+//! version that the run has brought back.
+//!
+//! The whiteboard and the sandbox share the session, so a story keeps its id and its drafts from one to the other.
+//! When the author turns to another story, a session with an id is *parked* until they return.
 //! If another tab has changed the saved story, this tab goes on with a new id.
 //!
 //! The editor's *drawing* is the story together with unfinished work, such as half-typed captions. A story is *drawn*
@@ -15,28 +18,28 @@
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, StoredStory, caption_of};
+use raft_sim_classroom::whiteboard::{Cursor, Drawing, Editor, Setup, StoredStory, caption_of};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
-use super::{caption, sandbox, text as texts};
+use super::{caption, sandbox, shown_parts, text as texts};
 use crate::host::{self, storage};
 use crate::signal::*;
 use crate::state::page::{Dialog, Page};
 use crate::state::place::activity::{Layout, Sandbox};
-use crate::state::playback::{BranchEdit, Edit, Playback};
+use crate::state::playback::{BranchEdit, Edit, Playback, StoryVersion, UndoHistory, UndoStep};
 use crate::state::run::open_run::Servers;
+use crate::state::run::work::DraftField;
 use crate::state::scenarios;
 use crate::state::story::mode::ByHand;
+use crate::state::story::open_story::UNSAVED;
 use crate::state::story::story_keys::{EMBEDS, StoryKeys};
 use crate::text::common;
 use crate::text::language::{in_language, t};
 
-/// The end of an id in the URL while the story is not saved. A reload must not prefer the stored, older version.
-pub const UNSAVED: &str = "-unsaved";
-/// The same after the story was deleted. A reload keeps the warning, and does not save the story again.
+/// The end of an id in the URL after the story was deleted. A reload keeps the warning, and does not save the story again.
 const DELETED: &str = "-deleted";
 
 /// The number of values from which a random id is drawn.
@@ -54,6 +57,8 @@ pub struct StoryStore {
 /// The work on one story in this tab.
 pub(super) struct Session {
     pub editor: Editor,
+    /// The number by which the history of the run knows its versions.
+    number: u64,
     /// The reason why the last edit is not saved. Each attempt to save replaces it.
     save_error: Option<Text>,
     /// True if the store no longer has the story. The next edit saves it again.
@@ -76,11 +81,25 @@ struct Sessions {
     store: Cell<Option<StoryStore>>,
 }
 
-/// The kind of an edit. An edit of a caption is always worth saving.
+/// The kind of an edit.
 #[derive(Clone, Copy)]
 enum EditKind {
-    Caption,
+    /// The author edits a caption, which is always worth saving.
+    Caption(UndoStep),
+    /// The author edits something else.
     Other,
+    /// The editor follows an edit of the run, which is the step for Undo.
+    Following,
+}
+
+impl EditKind {
+    fn undo_step(self) -> UndoStep {
+        match self {
+            EditKind::Caption(step) => step,
+            EditKind::Other => UndoStep::Own,
+            EditKind::Following => UndoStep::None,
+        }
+    }
 }
 
 fn sessions(page: Page) -> &'static Sessions {
@@ -89,7 +108,15 @@ fn sessions(page: Page) -> &'static Sessions {
 
 impl Session {
     fn of(editor: Editor) -> Session {
-        Session { editor, save_error: None, is_deleted: false, is_branch: false, stored: None, id: None }
+        let number = host::random();
+        Session { editor, number, save_error: None, is_deleted: false, is_branch: false, stored: None, id: None }
+    }
+
+    /// Returns true if the run has the present version of this session.
+    fn is_known_to_run(&self, page: Page) -> bool {
+        let is_this =
+            |version: &StoryVersion| version.session == self.number && version.drawing == *self.editor.drawing();
+        page.read(|playback| playback.undo.story().is_some_and(is_this))
     }
 
     /// Returns true if the store has the story with its last edit.
@@ -253,16 +280,28 @@ pub(super) fn begin(page: Page, store: StoryStore, start: Option<Setup>) {
         session.editor.look_at(cursor(page));
     }
 
-    let was_edited = page.is_edited();
-    show(page, session);
+    if !is_on_whiteboard(page) {
+        restore_parts(page, &mut session);
+    }
+
     // Opening a version that is newer than the link is no edit.
-    if !was_edited {
-        page.mark_unedited();
+    page.without_edit(|| show(page, session, UndoStep::None));
+}
+
+/// Gives an experiment the parts of the story that it began with, because it is about to become a story again.
+fn restore_parts(page: Page, session: &mut Session) {
+    if session.id.is_none()
+        && session.editor.story().labels.show.is_none()
+        && let Some(words) = shown_parts::of_original(page)
+    {
+        session.editor.show_only(Some(words));
     }
 }
 
 fn session_of_run(page: Page) -> Session {
-    Session::of(Editor::new(page.scenario(), cursor(page), in_language))
+    let mut editor = Editor::new(page.scenario(), cursor(page), in_language);
+    editor.restore_typed(&untrack(|| page.draft(DraftField::Captions)).unwrap_or_default());
+    Session::of(editor)
 }
 
 /// Takes the latest parked session that is wanted.
@@ -319,7 +358,16 @@ fn completed_by_run(page: Page, story: &Scenario) -> Scenario {
 }
 
 /// Makes a session the open one, and lets the run and the URL follow it.
-fn show(page: Page, mut session: Session) {
+fn show(page: Page, mut session: Session, step: UndoStep) {
+    if !session.is_known_to_run(page) {
+        let version = StoryVersion { session: session.number, drawing: session.editor.drawing().clone() };
+        page.apply(Edit::Drawing(version.into(), step));
+    }
+
+    // A saved story has its half-typed captions itself.
+    let typed = if session.is_saved() { Vec::new() } else { session.editor.drawing().typed_lines() };
+    page.set_draft(DraftField::Captions, (!typed.is_empty()).then(|| typed.join("\n")));
+
     let story = session.editor.story().clone();
     let target = session.editor.cursor();
     if !is_shown(page, &story) || cursor(page) != target {
@@ -334,10 +382,10 @@ fn show(page: Page, mut session: Session) {
 }
 
 /// Changes the open session and shows the result. During `change`, [`read`] finds no session and returns its default.
-fn update(page: Page, change: &mut dyn FnMut(&mut Session)) {
+fn update(page: Page, step: UndoStep, change: &mut dyn FnMut(&mut Session)) {
     let Some(mut session) = sessions(page).open.try_update_untracked(Option::take).flatten() else { return };
     change(&mut session);
-    show(page, session);
+    show(page, session, step);
 }
 
 /// Returns true if the run comes from the library, or from a story to which it leads back.
@@ -350,17 +398,21 @@ fn is_experiment(page: Page) -> bool {
 
 /// Makes an edit, and saves it if the run is a story. Any run becomes one with the first caption of its own.
 fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
-    update(page, &mut |session| {
+    update(page, kind.undo_step(), &mut |session| {
         let before = session.editor.drawing().clone();
         change(&mut session.editor);
 
+        let is_caption = matches!(kind, EditKind::Caption(_));
+        if is_caption && is_on_whiteboard(page) {
+            restore_parts(page, session);
+        }
+
         let is_own_drawing = is_on_whiteboard(page) && session.editor.story().is_drawn() && !is_experiment(page);
-        let is_worth_saving = matches!(kind, EditKind::Caption) || is_own_drawing || session.id.is_some();
+        let is_worth_saving = is_caption || is_own_drawing || session.id.is_some();
         if *session.editor.drawing() != before && is_worth_saving {
             // Withdraw the offer to continue the copy that the sandbox has played (see `notes_view`).
             page.state::<ByHand>().reached.set_if_new(None);
             let original = if session.id.is_none() { page.with(|model| model.unedited.clone()) } else { None };
-            page.mark_edited();
             session.save(page);
 
             if let Some((original, id)) = original.zip(session.id.as_deref()) {
@@ -387,17 +439,29 @@ pub(super) fn follow_run(page: Page) {
     }
 
     let is_story_unchanged = untrack(|| read(page, |session| is_shown(page, session.editor.story())));
-    if is_story_unchanged {
+    let is_known = untrack(|| read(page, |session| session.is_known_to_run(page)));
+    if is_story_unchanged && is_known {
         sessions(page).open.update_untracked(|open| {
             if let Some(session) = open {
                 session.editor.look_at(cursor(page));
             }
         });
+    } else if let Some(version) = restored_version(page) {
+        apply(page, EditKind::Following, &mut |editor| editor.restore(version.clone(), cursor(page)));
+    } else if is_story_unchanged {
+        apply(page, EditKind::Following, &mut |editor| editor.look_at(cursor(page)));
     } else if is_on_whiteboard(page) {
-        apply(page, EditKind::Other, &mut |editor| editor.record(&page.scenario(), cursor(page)));
+        apply(page, EditKind::Following, &mut |editor| editor.record(&page.scenario(), cursor(page)));
     } else {
         follow_sandbox(page);
     }
+}
+
+/// Returns the version of the open session that Undo or Redo has brought back with the run.
+fn restored_version(page: Page) -> Option<Drawing> {
+    let StoryVersion { session, drawing } = page.read(|playback| playback.undo.story().cloned())?;
+    let is_of_open_session = untrack(|| read(page, |open| open.number == session));
+    (is_of_open_session && is_shown(page, &drawing.story)).then_some(drawing)
 }
 
 /// Takes a change of the sandbox. An action in the past replaces all later steps, and the saved story must not lose
@@ -408,7 +472,7 @@ fn follow_sandbox(page: Page) {
     // The author can return to the branch of such a story. Branches share their labels, so the story brings its own.
     let resumed = take_parked(page, &|parked| parked.is_branch && has_scenario_of(page, parked.editor.story()));
     if !loses_captions && resumed.is_none() {
-        return apply(page, EditKind::Other, &mut |editor| editor.record_run(&page.scenario(), cursor(page), None));
+        return apply(page, EditKind::Following, &mut |editor| editor.record_run(&page.scenario(), cursor(page), None));
     }
 
     // The run continues in another session.
@@ -427,7 +491,7 @@ fn follow_sandbox(page: Page) {
     if old.id.is_some() {
         sessions(page).parked.borrow_mut().push(Session { is_branch: true, ..old });
     }
-    show(page, new);
+    show(page, new, UndoStep::None);
 }
 
 /// Returns a session for the run, which has left the story of `old`. The half-typed new caption comes along.
@@ -449,9 +513,15 @@ pub(super) fn follow(page: Page) {
     page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |session| session.editor.share_warning())));
     page.state::<ByHand>().keep_drafts.set(Some(caption::keep_drafts));
 
+    // Undo of a half-typed caption changes neither the version of the run nor its moment.
+    let returns = Memo::new(move |_| {
+        page.track_extras();
+        page.with(|model| model.returns)
+    });
     react(move || {
         page.version.track();
         page.moment.track();
+        returns.get();
         untrack(|| follow_run(page));
     });
 
@@ -471,7 +541,7 @@ pub(super) fn follow(page: Page) {
 fn sync_with_store(page: Page, sync: fn(&mut Session, Page)) {
     follow_run(page);
     if is_current(page) {
-        update(page, &mut |session| sync(session, page));
+        update(page, UndoStep::Own, &mut |session| sync(session, page));
     }
 }
 
@@ -487,9 +557,9 @@ pub fn edit(page: Page, mut change: impl FnMut(&mut Editor)) {
 }
 
 /// Edits a caption.
-pub(super) fn edit_caption(page: Page, mut change: impl FnMut(&mut Editor)) {
+pub(super) fn edit_caption(page: Page, step: UndoStep, mut change: impl FnMut(&mut Editor)) {
     follow_run(page);
-    apply(page, EditKind::Caption, &mut change);
+    apply(page, EditKind::Caption(step), &mut change);
 }
 
 /// Returns true if the later steps would replay after a move, and subscribes to this. In an embed and in an unsaved
@@ -527,7 +597,7 @@ fn insert_move(page: Page, edit: Edit) -> bool {
     page.apply(Edit::Branch(BranchEdit::Rejoin(story)));
 
     let mut result = Ok(());
-    apply(page, EditKind::Other, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));
+    apply(page, EditKind::Following, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));
     follow_run(page);
     result.map_err(|why| page.refuse(why)).is_ok()
 }
@@ -542,7 +612,8 @@ fn replace_later_steps(page: Page, edit: Edit) -> bool {
     let loses_stops = ask_untracked(page, |editor| editor.later_steps().iter().any(|step| caption_of(step).is_some()));
     if loses_stops {
         // The session goes on without its id, so the saved version keeps these stops.
-        sessions(page).open.update(|open| *open = open.take().map(|session| Session::of(session.editor)));
+        let without_id = |session: Session| Session { number: session.number, ..Session::of(session.editor) };
+        sessions(page).open.update(|open| *open = open.take().map(without_id));
     }
     follow_run(page);
     true
@@ -552,7 +623,7 @@ fn replace_later_steps(page: Page, edit: Edit) -> bool {
 pub(super) fn begin_other_ending(page: Page) {
     follow_run(page);
     let mut saved_story = None;
-    update(page, &mut |session| {
+    update(page, UndoStep::None, &mut |session| {
         session.save(page);
 
         let title = t(text!("{name} (another ending)", name = common::original_name(&name_of(&session.editor))));
@@ -568,4 +639,6 @@ pub(super) fn begin_other_ending(page: Page) {
 
     // This starts a visit, for which `begin` finds the parked copy by its id.
     page.enter(Sandbox::editing(saved_story).into());
+    // Undo would turn the copy into its original.
+    page.update(|model| model.playback.undo = UndoHistory::default());
 }

@@ -25,6 +25,7 @@ use crate::host::{self, scheduler};
 use crate::signal::react;
 use crate::state::learning::exam::WantsPaste;
 use crate::state::page::{Page, use_page};
+use crate::state::run::work::DraftField;
 use crate::text::language::{t, verbatim};
 
 const ROLES: [(SetupRole, &str); 3] =
@@ -90,10 +91,12 @@ fn TablePaste() -> impl IntoView {
     let pasted = RwSignal::new(None);
     let lost_commands = RwSignal::new(Vec::new());
 
+    let typed = keep_typed_table(page);
+
     let take = move |text: String| {
         pasted.set(None);
         lost_commands.set(Vec::new());
-        edit(page, |setup| {
+        let is_read = edit(page, |setup| {
             let mut question = PastedQuestion::read(&[&text]).map_err(Text::verbatim)?;
             question.table.logs.no_op = setup.has_no_op;
             *setup = Setup::of_table(&question.table);
@@ -101,6 +104,9 @@ fn TablePaste() -> impl IntoView {
             pasted.set(Some(question));
             Ok(())
         });
+        if is_read {
+            page.set_draft(DraftField::Table, None);
+        }
     };
 
     // Another part of the page can ask for this field.
@@ -134,10 +140,26 @@ fn TablePaste() -> impl IntoView {
             button="Read these logs"
             example="a: 1 1 2\nb: [1][1][3]"
             take
+            pasted=typed
         />
         <Anew view=unread />
         <Anew view=lost />
     }
+}
+
+/// Returns the text of the field for a table. The open run keeps it until it has been read.
+fn keep_typed_table(page: Page) -> RwSignal<String> {
+    let typed = RwSignal::new(String::new());
+    let kept = move || untrack(|| page.draft(DraftField::Table)).unwrap_or_default();
+    react(move || {
+        page.visit.track();
+        typed.set(kept());
+    });
+    react(move || {
+        let text = typed.get();
+        untrack(|| page.set_draft(DraftField::Table, Some(text).filter(|text| !text.is_empty())));
+    });
+    typed
 }
 
 /// The parts of a pasted text that the table does not have.

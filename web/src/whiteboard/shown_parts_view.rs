@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::session;
-use super::shown_parts::{BOXES, PartBox};
+use super::shown_parts::{BOXES, PartBox, ShownWords};
 use crate::dom::flow::When;
 use crate::state::page::use_page;
 use crate::text::language::t;
@@ -12,7 +12,11 @@ use crate::text::language::t;
 #[component]
 pub fn ShownParts() -> impl IntoView {
     let page = use_page();
-    let show = Memo::new(move |_| session::read(page, |session| session.editor.story().labels.show.clone()));
+    let words = Memo::new(move |_| {
+        page.version.track();
+        page.read(|playback| ShownWords::of(playback.scenario(), playback.world()))
+    });
+    let has_line = move || page.watch(|playback| playback.labels().show.is_some());
     let choose = move |words: Option<Vec<&'static str>>| session::edit(page, |editor| editor.show_only(words.clone()));
 
     let tick_box = move |part: PartBox| {
@@ -20,8 +24,8 @@ pub fn ShownParts() -> impl IntoView {
             <label>
                 <input
                     type="checkbox"
-                    prop:checked=move || part.is_ticked(&show.read())
-                    on:change=move |_| choose(Some(part.toggled(&show.get_untracked())))
+                    prop:checked=move || words.read().has(part)
+                    on:change=move |_| choose(words.get_untracked().toggled(part))
                 />
                 {t(part.name)}
             </label>
@@ -31,7 +35,7 @@ pub fn ShownParts() -> impl IntoView {
     view! {
         <div class="shown-parts" role="group" aria-label=t("Parts of the picture")>
             {BOXES.map(tick_box)}
-            <When holds=move || show.read().is_some()>
+            <When holds=has_line>
                 <button class="small" on:click=move |_| choose(None)>
                     {t("Show everything")}
                 </button>

@@ -8,7 +8,8 @@ use super::{draft, stops};
 use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::page::{Dialog, Page};
-use crate::state::playback::Playback;
+use crate::state::playback::{Playback, Travel};
+use crate::state::run::undo;
 use crate::state::selection::Selection;
 use crate::state::story::mode::ByHand;
 
@@ -38,6 +39,17 @@ pub(super) fn remove_move(page: Page, step: usize) {
     session::edit(page, |editor| editor.remove_move(step).unwrap_or_else(|why| page.refuse(why)));
 }
 
+/// Undoes or redoes an edit. Returns false if there is none.
+pub(super) fn travel(page: Page, travel: Travel) -> bool {
+    let is_possible = untrack(|| undo::is_possible(page, travel));
+    if is_possible {
+        page.hide_menu();
+        draft::draft(page).refusal.set(None);
+        undo::travel(page, travel);
+    }
+    is_possible
+}
+
 /// Returns a memo with the version of the run and its number of events, so it changes with the run and the moment.
 pub(super) fn position(page: Page) -> Memo<(u64, u64)> {
     Memo::new(move |_| page.watch(|playback| (playback.version(), playback.world().events())))
@@ -57,6 +69,8 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
         }
         Command::StepBack | Command::PreviousSection => return Some(show_neighbour(BACKWARD)),
         Command::End => show_end(page),
+        Command::Undo => return Some(travel(page, Travel::Undo)),
+        Command::Redo => return Some(travel(page, Travel::Redo)),
         Command::Close | Command::FullScreen | Command::Help | Command::Scenarios | Command::Share => return None,
         Command::Server(_) | Command::Crash | Command::Pause | Command::Timeout | Command::Write => return None,
         Command::Deliver | Command::Drop | Command::Duplicate => return None,

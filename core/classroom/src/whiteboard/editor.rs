@@ -1,9 +1,10 @@
-//! All edits of a story, and their one history.
+//! All edits of a story.
 //!
 //! The caller makes a move or a stop on the engine's timeline, which decides whether it is possible, but can only
 //! append. The editor takes the resulting scenario, and restores the steps that followed the cursor.
 //!
-//! The history stores whole versions. Apart from typing, each edit goes through `Editor::edit`.
+//! Apart from typing, each edit goes through `Editor::edit`. To undo one, the caller keeps the [`Drawing`] from before
+//! it, and gives that to [`Editor::restore`].
 //!
 //! The *cursor* is the moment at which the author works, and the *strip* lists the stops. A start is *refused* if no
 //! scenario can begin with it.
@@ -35,11 +36,6 @@ pub struct Editor {
     cursor: Cursor,
     /// The moment at which the author has last typed the caption of a new stop, or made or removed a move.
     typed_at: Cursor,
-    undo_stack: Vec<(Drawing, Cursor)>,
-    redo_stack: Vec<(Drawing, Cursor)>,
-    /// True if the last edit was a keystroke in a caption, so that the next keystroke can share its undo step. Any
-    /// other edit, Undo, Redo and a move of the cursor clear it.
-    is_typing: bool,
     translate: fn(Text) -> String,
 }
 
@@ -59,23 +55,13 @@ impl Editor {
             && let Some(start) = editor.drawing.start.clone()
         {
             editor.set_start(start);
-            editor.undo_stack.clear();
         }
         Some(editor)
     }
 
     fn of(mut drawing: Drawing, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
         let strip = drawing.first_replay(translate);
-        Editor {
-            drawing,
-            strip,
-            cursor,
-            typed_at: cursor,
-            undo_stack: Vec::new(),
-            redo_stack: Vec::new(),
-            is_typing: false,
-            translate,
-        }
+        Editor { drawing, strip, cursor, typed_at: cursor, translate }
     }
 
     /// Notes the start from which the story was made, or could not be made. That is no edit.
@@ -139,7 +125,6 @@ impl Editor {
 
     /// Goes to another moment, which edits nothing.
     pub fn look_at(&mut self, cursor: Cursor) {
-        self.is_typing &= self.cursor == cursor;
         self.cursor = cursor;
     }
 
@@ -171,12 +156,25 @@ impl Editor {
 
     /// Takes the version of another editor as one edit.
     pub fn adopt(&mut self, other: Editor) {
-        self.restore(other.drawing, other.cursor);
+        self.edit(other.cursor, |drawing| *drawing = other.drawing);
     }
 
-    /// Takes an earlier version as one edit.
+    /// Returns to an earlier version, exactly as it was.
     pub fn restore(&mut self, version: Drawing, cursor: Cursor) {
-        self.edit(cursor, |drawing| *drawing = version);
+        if version.story != *self.story() {
+            self.strip = Strip::of(&version.story);
+        }
+        self.drawing = version;
+        self.cursor = cursor;
+        self.typed_at = cursor;
+    }
+
+    /// Takes the half-typed captions that [`Drawing::typed_lines`] has given for this story.
+    pub fn restore_typed(&mut self, lines: &str) {
+        for line in lines.lines() {
+            // A caption whose stop is gone has no field.
+            _ = self.drawing.read_typed(line);
+        }
     }
 
     /// Returns true if the steps after the cursor were made by hand, so that they can follow a new move. A written
@@ -255,7 +253,6 @@ impl Editor {
             return;
         }
 
-        self.remember_typing(length(self.drawing.typed(stop)), typed.as_deref());
         match stop.and_then(|step| self.drawing.state_mut(step)) {
             Some(state) => state.typed = typed,
             None => {
@@ -284,19 +281,9 @@ impl Editor {
             return;
         }
 
-        self.remember_typing(length(self.drawing.typed_note(note)), typed.as_deref());
         let digest = Digest::of(&note);
         self.drawing.typed_notes.retain(|(of, _)| *of != digest);
         self.drawing.typed_notes.extend(typed.map(|typed| (digest, typed)));
-    }
-
-    fn remember_typing(&mut self, length_before: usize, typed: Option<&str>) {
-        // Replacing or deleting a selection is an edit of its own, so that Undo returns the words.
-        let removes_several_chars = length(typed) + 1 < length_before;
-        if !self.is_typing || removes_several_chars {
-            self.push_undo(self.drawing.clone());
-        }
-        self.is_typing = typed.is_some();
     }
 
     /// Takes a story with a new or reworded stop right before `cursor`.
@@ -386,7 +373,7 @@ impl Editor {
         });
     }
 
-    /// Returns a copy that ends at the cursor, with a title and a history of its own.
+    /// Returns a copy that ends at the cursor, with a title of its own.
     #[must_use]
     pub fn with_other_ending(&self, title: String) -> Editor {
         let mut scenario = Scenario { title, ..Scenario::clone(self.story()) };
@@ -394,39 +381,6 @@ impl Editor {
         let mut drawing = self.drawing.clone();
         drawing.set_story(scenario.with_look_of(self.story()), None);
         Editor::of(drawing, self.cursor, self.translate)
-    }
-
-    /// Returns true if there is an edit to undo.
-    pub fn can_undo(&self) -> bool {
-        !self.undo_stack.is_empty()
-    }
-
-    /// Returns true if there is an edit to redo.
-    pub fn can_redo(&self) -> bool {
-        !self.redo_stack.is_empty()
-    }
-
-    /// Takes the last edit back, and goes to its place.
-    pub fn undo(&mut self) {
-        if let Some(version) = self.undo_stack.pop() {
-            let replaced = self.swap(version);
-            self.redo_stack.push(replaced);
-        }
-    }
-
-    /// Repeats the last edit that was taken back.
-    pub fn redo(&mut self) {
-        if let Some(version) = self.redo_stack.pop() {
-            let replaced = self.swap(version);
-            self.undo_stack.push(replaced);
-        }
-    }
-
-    fn swap(&mut self, (drawing, cursor): (Drawing, Cursor)) -> (Drawing, Cursor) {
-        self.strip = Strip::of(&drawing.story);
-        self.is_typing = false;
-        self.typed_at = cursor;
-        (core::mem::replace(&mut self.drawing, drawing), core::mem::replace(&mut self.cursor, cursor))
     }
 
     /// Applies a change that can concern the start or the moves.
@@ -438,7 +392,7 @@ impl Editor {
         });
     }
 
-    /// Applies a change, updates the strip and the proposed captions, saves the old version, and goes to `cursor`.
+    /// Applies a change, updates the strip and the proposed captions, and goes to `cursor`.
     fn edit(&mut self, cursor: Cursor, change: impl FnOnce(&mut Drawing)) {
         let before = self.drawing.clone();
         change(&mut self.drawing);
@@ -459,11 +413,7 @@ impl Editor {
         }
 
         self.move_typed_caption(&before.story, cursor);
-        if self.drawing != before {
-            self.push_undo(before);
-        }
         self.cursor = cursor;
-        self.is_typing = false;
     }
 
     /// Lets the half-typed caption of a new stop follow a move at `cursor`, and keep its moment after any other edit.
@@ -478,15 +428,6 @@ impl Editor {
             self.typed_at.event = self.typed_at.event.saturating_add_signed(added_steps as i64);
         }
     }
-
-    fn push_undo(&mut self, before: Drawing) {
-        self.undo_stack.push((before, self.cursor));
-        self.redo_stack.clear();
-    }
-}
-
-fn length(typed: Option<&str>) -> usize {
-    typed.map_or(0, |text| text.chars().count())
 }
 
 /// Keeps each pointer at an entry on its column, after the logs have got another first index.

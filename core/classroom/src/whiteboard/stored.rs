@@ -94,15 +94,12 @@ impl StoredStory {
                         typed: None,
                     });
                 }
-                ["caption", "new", text] => drawing.typed = Some(text.into()),
-                ["caption", step, text] => drawing.state_mut(step.parse().ok()?)?.typed = Some(text.into()),
-                ["note", digest, text] => drawing.typed_notes.push((digest.parse().ok()?, text.into())),
                 ["start", kind] => {
                     let labels = drawing.story.labels.clone();
                     drawing.start = Some(Setup { rows: Vec::new(), labels, has_no_op: kind == "no-op" });
                 }
                 ["server", id, rest] => drawing.start.as_mut()?.rows.push(read_row(id, rest)?),
-                _ => return None,
+                _ => drawing.read_typed(line)?,
             }
         }
 
@@ -122,7 +119,8 @@ impl Drawing {
         text
     }
 
-    fn unfinished_lines(&self) -> Vec<String> {
+    /// Returns a line for each half-typed caption.
+    pub fn typed_lines(&self) -> Vec<String> {
         let caption = |stop: &str, typed: &str| format!("caption {stop} {}", typed.replace(char::is_control, " "));
         let mut lines: Vec<String> = self.typed.iter().map(|typed| caption("new", typed)).collect();
         for stop in &self.stops {
@@ -131,16 +129,31 @@ impl Drawing {
             }
         }
 
+        for (digest, typed) in &self.typed_notes {
+            lines.push(format!("note {digest} {}", typed.replace(char::is_control, " ")));
+        }
+        lines
+    }
+
+    /// Takes one of these lines. Returns `None` for any other, and for a stop that it does not have.
+    pub(super) fn read_typed(&mut self, line: &str) -> Option<()> {
+        match line.splitn(3, ' ').collect::<Vec<_>>()[..] {
+            ["caption", "new", text] => self.typed = Some(text.into()),
+            ["caption", step, text] => self.state_mut(step.parse().ok()?)?.typed = Some(text.into()),
+            ["note", digest, text] => self.typed_notes.push((digest.parse().ok()?, text.into())),
+            _ => return None,
+        }
+        Some(())
+    }
+
+    fn unfinished_lines(&self) -> Vec<String> {
+        let mut lines = self.typed_lines();
         // An accepted start is part of the story.
         if self.refusal.is_some()
             && let Some(start) = &self.start
         {
             lines.push(format!("start {}", if start.has_no_op { "no-op" } else { "plain" }));
             lines.extend(start.rows.iter().map(row_line));
-        }
-
-        for (digest, typed) in &self.typed_notes {
-            lines.push(format!("note {digest} {}", typed.replace(char::is_control, " ")));
         }
         lines
     }

@@ -36,6 +36,10 @@ pub fn HomeworkTask() -> impl IntoView {
     let list = RwSignal::new(if earlier.trim().is_empty() { FIRST_LEVELS.into() } else { earlier });
     // The suggested levels count as assigned only once the instructor uses the task.
     let assign = move || assigned.set(list.get_untracked());
+    let hand_out = move || {
+        assign();
+        assigned.keep();
+    };
     let task = Memo::new(move |_| levels::homework(&list.get()).map(|homework| task_text(&homework)));
 
     let open_exercises = move |_| page.leave_dialog(move || _ = page.go(Section::Exercises.place()));
@@ -59,7 +63,7 @@ pub fn HomeworkTask() -> impl IntoView {
 
     view! {
         <TaskCard words=texts::HOMEWORK choice>
-            <div class="offer" on:copy=move |_| assign() on:click=move |_| assign()>
+            <div class="offer" on:copy=move |_| hand_out() on:click=move |_| hand_out()>
                 <textarea
                     id=TASK_FIELD
                     class="paper-preview"

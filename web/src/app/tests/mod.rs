@@ -15,6 +15,8 @@ mod branches;
 mod supplied_texts;
 mod chapters;
 mod start_over;
+mod teachers;
+mod recent_work;
 mod saved_work;
 mod saved_stories;
 

@@ -1,11 +1,15 @@
 //! Checking a written rule, and starting over.
 
+use raft_core::Time;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
-use raft_sim_scenario::parse;
+use raft_sim_scenario::{Scenario, parse};
 
 use super::Tab;
-use crate::exercise::{current, rule_text, rule_work};
+use super::steps::{SavedWork, link_to, visit, visit_again};
+use crate::exercise::{current, rule_text, rule_work, text};
 use crate::state::playback::{BranchEdit, Edit};
+use crate::state::recent::offer;
+use crate::state::sharing::shared_run::Shared;
 
 const EXERCISE: &str = "raft 1\ntitle Count the votes\nservers 4\nrule majority = voters / 2\ngoal rule majority\n\
                         at 0ms timeout S1\n";
@@ -92,4 +96,67 @@ fn starting_over_can_be_undone_and_back_returns_to_the_attempt() {
     tab.act(current::start_over);
     tab.back();
     assert_eq!(tab.seen().run, solved.run);
+}
+
+#[test]
+fn the_url_of_a_received_attempt_keeps_its_exercise_after_a_change_of_the_seed() {
+    let first = Tab::open(&link(Frame::Tools));
+    check(&first, RIGHT);
+    let tab = Tab::open(&first.fragment());
+    tab.act(|page| page.enter_variant(Scenario { seed: 3, ..Scenario::clone(&page.scenario()) }, Time::ZERO, false));
+    tab.rest();
+
+    assert!(check(&Tab::open(&tab.fragment()), RIGHT));
+}
+
+#[test]
+fn a_typed_rule_is_offered_at_the_link_and_share_says_that_it_lacks_it() {
+    let tab = Tab::open(&link(Frame::Exercise));
+    tab.act(|page| rule_work::type_rules(page, Some("voters - 1".into())));
+    assert_eq!(tab.read(current::gaps_of_link), [text::UNCHECKED_RULE]);
+
+    let tab = visit_again(tab, &link(Frame::Exercise));
+    assert_eq!(tab.seen().place.typed_rules.as_deref(), Some("voters / 2"));
+    tab.act(offer::take);
+    assert_eq!(tab.seen().place.typed_rules.as_deref(), Some("voters - 1"));
+}
+
+#[test]
+fn continue_has_a_checked_rule_even_after_other_work() {
+    let tab = visit("#tools");
+    tab.press("w");
+    let tab = visit_again(tab, &link(Frame::Exercise));
+    check(&tab, RIGHT);
+
+    let tab = visit_again(tab, "");
+    tab.act(offer::take);
+    assert_eq!(written_rules(&tab), format!("majority = {RIGHT}"));
+}
+
+#[test]
+fn deleting_the_line_of_the_rule_solves_nothing_and_the_field_keeps_the_teachers_rule() {
+    let tab = Tab::open(&link(Frame::Tools));
+    check(&tab, RIGHT);
+    tab.act(|page| page.apply(Edit::Type(Scenario { rules: Vec::new(), ..Scenario::clone(&page.scenario()) }.into())));
+    tab.rest();
+
+    assert_eq!(tab.seen().place.typed_rules.as_deref(), Some("voters / 2"));
+    assert!(!tab.read(|page| rule_work::watch_verdict(page).is_right));
+    assert!(matches!(tab.read(current::judge_link), Some(Shared::Unsolved(_))));
+}
+
+#[test]
+fn several_checks_leave_one_record() {
+    let tab = Tab::open(&link(Frame::Tools));
+    for rule in [WRONG, "2", RIGHT] {
+        check(&tab, rule);
+    }
+    assert_eq!(SavedWork::open(&tab).rows().0.len(), 1);
+}
+
+#[test]
+fn share_names_a_question_without_an_answer() {
+    let tab = visit(&link_to(&format!("{EXERCISE}at 0ms ask text \"Why?\"\n")));
+    check(&tab, RIGHT);
+    assert_eq!(tab.read(current::gaps_of_link), ["You have not answered “Why?” yet."]);
 }

@@ -2,10 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::Tab;
 use super::steps::*;
 use crate::host::memory::{Browser, Room};
-use crate::saved::last_run;
 use crate::state::learning::course::Course;
 use crate::state::learning::progress;
 
@@ -23,10 +21,6 @@ fn list(runs: &[Value]) -> String {
 fn stored_runs(browser: &Browser) -> Vec<Value> {
     let list: Value = serde_json::from_str(&stored(browser, "saved").expect("a list")).expect("JSON");
     list["runs"].as_array().expect("runs").clone()
-}
-
-fn offer(tab: &Tab) -> Option<String> {
-    tab.read(last_run::offered)
 }
 
 #[test]
@@ -58,20 +52,6 @@ fn a_wrong_file_is_refused_whole_with_what_is_wrong() {
         assert_eq!(stored(&tab.browser(), "saved"), None, "{words}");
         assert!(saved.names().is_empty(), "{words}");
     }
-}
-
-#[test]
-fn nothing_is_offered_on_a_first_visit_with_a_link_or_in_an_embed() {
-    assert_eq!(offer(&visit("")), None);
-
-    let mut tab = visit("#tools");
-    tab.press("w");
-    for url in ["#demo=figure-8", "?embed=1"] {
-        tab = visit_again(tab, url);
-        assert!(stored(&tab.browser(), "last").is_some());
-        assert_eq!(offer(&tab), None, "{url}");
-    }
-    assert!(offer(&visit_again(tab, "")).is_some());
 }
 
 #[test]
@@ -108,24 +88,12 @@ fn lists_that_cannot_be_read_stay_where_they_are_beside_the_new_one() {
     assert_eq!(SavedWork::open(&tab).names(), ["mine", "theirs"]);
 }
 
-#[track_caller]
-fn check_stored_beside(browser: &Browser, name: &str) {
-    assert_eq!(stored(browser, name).as_deref(), Some(LATER_FORM));
-    assert!(stored(browser, &format!("spare1.{name}")).is_some_and(|text| !text.is_empty()));
-}
-
-#[test]
-fn an_autosave_in_an_unknown_form_stays_and_the_new_one_is_stored_beside_it() {
-    let browser = browser_with(&[("last", LATER_FORM)]);
-    visit_in(&browser, "#tools").press("w");
-    check_stored_beside(&browser, "last");
-}
-
 #[test]
 fn a_chapters_stop_in_an_unknown_form_stays_and_the_new_one_is_stored_beside_it() {
     let browser = browser_with(&[("chapter", LATER_FORM)]);
     let _tab = visit_in(&browser, "#lesson=terms&stop=2");
-    check_stored_beside(&browser, "chapter");
+    assert_eq!(stored(&browser, "chapter").as_deref(), Some(LATER_FORM));
+    assert!(stored(&browser, "spare1.chapter").is_some_and(|text| !text.is_empty()));
 }
 
 // A tab gets its events only after its next action, so in these two tests `old` acts on an outdated list.

@@ -58,7 +58,7 @@ pub struct SeenMoment {
     pub digest: u64,
     /// The position in the viewer.
     pub stop: Option<usize>,
-    /// True if the viewer's main button is *Show the answer*; `None` unless a question waits for its answer.
+    /// True if the viewer's main button is *Show the answer*; `None` unless a question waits for a choice.
     pub shows_answer: Option<bool>,
 }
 
@@ -136,7 +136,7 @@ impl SeenMoment {
     fn of(playback: &Playback) -> SeenMoment {
         use crate::state::learning::quiz::Halt;
 
-        let is_asked = matches!(playback.halt(), Some(Halt::Asked(asked)) if !asked.given);
+        let is_asked = matches!(playback.halt(), Some(Halt::Asked(asked)) if !asked.given && asked.written().is_none());
         SeenMoment {
             time: playback.now(),
             digest: playback.world().digest(),

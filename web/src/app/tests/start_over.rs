@@ -3,7 +3,7 @@
 use super::Tab;
 use super::steps::*;
 use crate::exercise::current::start_over;
-use crate::saved::last_run;
+use crate::state::recent::offer;
 
 const TEACHERS_RULE: &str = "rule majority = voters / 2";
 const STUDENTS_RULE: &str = "rule majority = 1";
@@ -19,7 +19,7 @@ fn after_reload(tab: Tab) -> Tab {
 
 fn continued_on_home_page(tab: Tab) -> Tab {
     let tab = visit_again(tab, "");
-    tab.act(last_run::take_offer);
+    tab.act(offer::take);
     tab.rest();
     tab
 }

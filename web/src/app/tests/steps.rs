@@ -14,6 +14,7 @@ use crate::saved::shelf::Shelf;
 use crate::signal::*;
 use crate::state::keymap::Command;
 use crate::state::playback::{Edit, Playback};
+use crate::state::recent::record::Record;
 use crate::state::workspace::RULES;
 use crate::whiteboard::caption::Caption;
 
@@ -194,6 +195,11 @@ impl<'t> SavedWork<'t> {
     /// Returns the names in the list, the latest first.
     pub fn names(&self) -> Vec<String> {
         self.read(|shelf| shelf.list.get().runs.into_iter().map(|run| run.name).collect())
+    }
+
+    /// Returns the recent work and the saved runs.
+    pub fn rows(&self) -> (Vec<Record>, Vec<SavedRun>) {
+        self.read(|shelf| (shelf.recent.get(), shelf.list.get().runs))
     }
 
     /// Returns the message below the form.

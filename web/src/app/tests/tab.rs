@@ -57,7 +57,7 @@ impl Tab {
         self.next_frame();
     }
 
-    /// Returns the tab as it would be after a reload. This one goes on as it was.
+    /// Returns the tab as it would be after a reload. This one goes on.
     pub fn reloaded_copy(&self) -> Tab {
         Tab::started(self.host.reloaded_copy())
     }

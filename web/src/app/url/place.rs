@@ -23,7 +23,7 @@ use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::place::activity::{Activity, Layout};
 use crate::state::place::opening::Arrival;
-use crate::{editor, host, saved};
+use crate::{editor, host};
 
 /// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.
 pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
@@ -167,7 +167,6 @@ fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle
     let section = Section::named(name).ok_or_else(|| Obstacle::Refused(Refusal::Topic(name.into())))?;
     require_chunk(&TOOLS)?;
 
-    saved::autosave::store(page);
     let last_story = page.library_scenario.get_untracked();
 
     // Closing the library returns to the screen behind it. After Back, that must not be the one that the user just

@@ -104,8 +104,9 @@ fn each_spelling_of_the_papers_rule_solves_a_teachers_exercise_and_no_wrong_rule
             assert_eq!(verdicts(&file, &playback), [expected; 3], "{}", written[0]);
         }
 
-        // The Rules tab of 0.2.0 left out the line for the paper's own text.
-        assert_eq!(verdicts(&file, &with_rules_tab(&file, Vec::new())), ["solved"; 3], "{}", rule.name());
+        // A run without the line has the paper's rule, which nobody has written. Only the grader knows that it had one.
+        let without_line = verdicts(&file, &with_rules_tab(&file, Vec::new()));
+        assert_eq!(without_line, ["other-run", "other-run", "not-reached"], "{}", rule.name());
     }
     assert_eq!(bugs_tried, Bug::all().filter(|bug| bug.row().as_rule().is_some()).count());
 }

@@ -1,22 +1,12 @@
-//! The focus. A document has no elements, so it only notes where the page wants it.
+//! The focus, which a document without elements does not have.
 
-use super::document;
+pub fn focus(_id: &str) {}
 
-pub fn focus(id: &str) {
-    document().focus.replace(Some(id.into()));
-}
+pub fn focus_found(_selector: &str) {}
 
-pub fn focus_found(selector: &str) {
-    focus(selector);
-}
+pub fn focus_in_place(_selector: &str) {}
 
-pub fn focus_in_place(selector: &str) {
-    focus(selector);
-}
-
-pub fn focus_first_in(selector: &'static str) {
-    focus(selector);
-}
+pub fn focus_first_in(_selector: &'static str) {}
 
 pub fn has_element(_selector: &str) -> bool {
     false

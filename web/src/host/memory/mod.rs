@@ -23,7 +23,6 @@ use reactive_graph::owner::Owner;
 
 pub use self::downloads::Downloads;
 pub use self::items::Room;
-pub use self::network::Program;
 pub use self::tab::Tab;
 use super::Values;
 
@@ -37,8 +36,6 @@ pub struct Browser {
     pub downloads: Cell<Downloads>,
     /// The files that a link can name, by their URLs.
     pub files: RefCell<BTreeMap<String, String>>,
-    /// The stand-in for the worker that runs the user's program.
-    pub program: Cell<Option<Program>>,
     /// The width and the height of the window.
     pub size: Cell<(f64, f64)>,
     /// True if the system asks for less motion.
@@ -58,7 +55,6 @@ impl Browser {
             room: Cell::new(Room::Plenty),
             downloads: Cell::new(Downloads::Arrive),
             files: RefCell::default(),
-            program: Cell::new(None),
             size: Cell::new((1280.0, 800.0)),
             reduced_motion: Cell::new(false),
             clock: Cell::new(0),
@@ -74,7 +70,6 @@ impl Browser {
             room: self.room.clone(),
             downloads: Cell::new(Downloads::Arrive),
             files: self.files.clone(),
-            program: self.program.clone(),
             size: self.size.clone(),
             reduced_motion: self.reduced_motion.clone(),
             clock: self.clock.clone(),
@@ -94,7 +89,6 @@ struct Document {
     queues: frames::Queues,
     window: window::Window,
     downloads: downloads::Progress,
-    focus: RefCell<Option<String>>,
 }
 
 impl Document {
@@ -107,7 +101,6 @@ impl Document {
             queues: frames::Queues::default(),
             window: window::Window::default(),
             downloads: downloads::Progress::new(browser.downloads.get()),
-            focus: RefCell::default(),
         });
         browser.documents.borrow_mut().push(Rc::downgrade(&document));
         document

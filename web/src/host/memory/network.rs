@@ -1,4 +1,4 @@
-//! The linked files and the worker of the user's program. Both answer like a download. No `raftlab play` is running.
+//! The linked files, which answer like a download. There is no worker for the user's program, and no `raftlab play`.
 
 use futures::channel::oneshot;
 use raft_core::Time;
@@ -6,9 +6,6 @@ use raft_sim_scenario::text::Text;
 
 use super::document;
 use crate::host::ProgramReply;
-
-/// Returns the recording of a program's code for the text of a scenario up to a time, or else an error message.
-pub type Program = fn(code: &str, scenario: &str, until: Time) -> String;
 
 /// Waits like a download. Returns false if it fails.
 async fn arrives() -> bool {
@@ -23,16 +20,12 @@ pub async fn fetch_linked_file(url: &str) -> Result<String, Text> {
 }
 
 pub async fn run_program(
-    code: &str,
-    scenario: &str,
-    until: Time,
+    _code: &str,
+    _scenario: &str,
+    _until: Time,
     _on_missing: impl Fn(&str) + Copy + 'static,
 ) -> ProgramReply {
-    let program = if arrives().await { document().browser.program.get() } else { None };
-    match program {
-        Some(program) => ProgramReply::Text(program(code, scenario, until)),
-        None => ProgramReply::MissingFile("program/worker.js".into()),
-    }
+    ProgramReply::MissingFile("program/worker.js".into())
 }
 
 pub fn served_key() -> Option<String> {

@@ -83,16 +83,6 @@ impl Tab {
         self.document().session.title.borrow().clone()
     }
 
-    /// Returns the id or the selector of the element to which the page has last moved the focus.
-    pub fn focused(&self) -> Option<String> {
-        self.document().focus.borrow().clone()
-    }
-
-    /// Returns the warnings in the console.
-    pub fn warnings(&self) -> Vec<String> {
-        self.document().window.warnings.borrow().clone()
-    }
-
     /// Returns the index of the current entry in the history, and the number of entries.
     pub fn position(&self) -> (usize, usize) {
         self.document().session.position()
@@ -123,12 +113,6 @@ impl Tab {
         true
     }
 
-    /// Gives the window another size.
-    pub fn resize(&self, width: f64, height: f64) {
-        self.browser().size.set((width, height));
-        self.run(|| self.document().window.queue(Event::Resized));
-    }
-
     /// Returns true if the page waits for a download.
     pub fn is_downloading(&self) -> bool {
         self.document().downloads.is_waiting()
@@ -151,15 +135,15 @@ impl Tab {
         self.document.replace(Document::new(&old.browser, old.session.clone()));
     }
 
-    /// Returns the tab as it would be after a reload, in a copy of its browser. This one goes on as it was.
+    /// Returns the tab as it would be after a reload, in a copy of its browser. This one goes on as if the user had
+    /// looked at another window, so it has stored its work.
     pub fn reloaded_copy(&self) -> Tab {
         let document = self.document();
-        let (items, tab_items) = (document.browser.items.borrow().clone(), document.session.items.borrow().clone());
+        let tab_items = document.session.items.borrow().clone();
         self.run(|| document.window.fire(Event::Hidden));
 
         let browser = document.browser.copy();
         let copy = Document::new(&browser, Rc::new(Session::clone(&document.session)));
-        document.browser.items.replace(items);
         document.session.items.replace(tab_items);
         Tab { document: RefCell::new(copy) }
     }

@@ -20,7 +20,6 @@ pub(super) struct Window {
     listeners: RefCell<Vec<Listener>>,
     events: RefCell<VecDeque<Event>>,
     attributes: RefCell<BTreeMap<String, String>>,
-    pub warnings: RefCell<Vec<String>>,
 }
 
 impl Window {
@@ -85,9 +84,7 @@ pub fn marked(name: &str) -> Option<String> {
     document().window.attributes.borrow().get(name).cloned()
 }
 
-pub fn warn(warning: &str) {
-    document().window.warnings.borrow_mut().push(warning.into());
-}
+pub fn warn(_warning: &str) {}
 
 pub fn unix_millis() -> u64 {
     FIRST_DATE + super::frames::clock() / 1_000

@@ -3,6 +3,7 @@
 //! Grading needs the seed of an exam, perhaps weeks after its links went out. So a change replaces only the *draft*:
 //! the exam that the last change has made, as long as no tab has saved a file of it. Each other exam stays stored until
 //! the instructor discards it. Its key may be out, and prints its seed, so a change of it draws a new one.
+//! A change back returns to it.
 
 use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, QuestionKind};
 
@@ -19,6 +20,9 @@ const DRAFT: &str = "exam.draft";
 /// The name under which a tab notes the link of its exam. The URL cannot, because it must not show the seed.
 const OPEN: &str = "exam.open";
 
+/// The name under which a tab notes the links of the exams that a change has left for a new seed.
+const LEFT: &str = "exam.left";
+
 const MAX_RANDOM_SEED: u32 = 999_999;
 const DEFAULT_QUESTION_COUNT: u32 = 10;
 
@@ -29,6 +33,8 @@ pub struct ChosenExam {
     graded: RwSignal<Option<Exam>>,
     /// The last exam that has left this tab. A browser without storage has no other record of that.
     handed_out: StoredValue<Option<Exam>>,
+    /// The exams that a change has left for a new seed.
+    left: StoredValue<Vec<Exam>>,
     /// The links of the stored exams.
     pub stored: Versions,
 }
@@ -50,7 +56,9 @@ impl Default for ChosenExam {
             }
             _ => Exam::new(QuestionKind::Mixed, Level::Medium, DEFAULT_QUESTION_COUNT, unused_seed(stored)),
         };
+        let left = storage::stored_in_tab(LEFT).unwrap_or_default();
         ChosenExam {
+            left: StoredValue::new(left.lines().filter_map(|link| Exam::read(link).ok()).collect()),
             exam: RwSignal::new(exam),
             graded: RwSignal::new(None),
             handed_out: StoredValue::new(None),
@@ -119,14 +127,36 @@ impl ChosenExam {
         change(&mut new);
         new = new.fitted();
 
-        if new != old && new.seed == old.seed && self.may_be_out() {
-            new.seed = unused_seed(self.stored);
+        if new.seed != old.seed {
+            // The instructor asks for another exam.
+            _ = storage::set_in_tab(LEFT, None);
+            self.left.set_value(Vec::new());
+        } else if new != old {
+            new.seed = self.seed_after_change(&old, &new);
         }
         // Only edition 2 has the instructor's own logs, so even a draft stays when they come or go with its edition.
         if new.edition != old.edition && new.own != old.own {
             self.hand_out();
         }
         self.choose(new);
+    }
+
+    /// Returns the seed for an exam whose other parts have changed. A change back returns to the exam that it has left,
+    /// so that the key belongs to the sheet that is already saved.
+    fn seed_after_change(&self, old: &Exam, new: &Exam) -> u32 {
+        let may_be_out = self.may_be_out();
+        let mut left = self.left.get_value();
+        if may_be_out && !left.contains(old) {
+            left.push(old.clone());
+            storage::store_in_tab(LEFT, &Vec::from_iter(left.iter().map(Exam::link)).join("\n"));
+            self.left.set_value(left.clone());
+        }
+
+        match left.iter().find(|exam| Exam { seed: exam.seed, ..new.clone() } == **exam) {
+            Some(exam) => exam.seed,
+            None if may_be_out => unused_seed(self.stored),
+            None => old.seed,
+        }
     }
 
     /// Takes a changed exam. The exam before it stays stored, unless that is the draft.

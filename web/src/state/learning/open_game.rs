@@ -40,6 +40,14 @@ pub enum GameScene {
     },
 }
 
+impl OpenGame {
+    /// Returns the text of the level for a dialog. Its line `solution` is left out until the player has won.
+    pub fn shown_source(&self) -> String {
+        let is_shown = |line: &&str| self.game.is_won() || line.split_whitespace().next() != Some("solution");
+        self.source.split_inclusive('\n').filter(is_shown).collect()
+    }
+}
+
 /// Each change of a game makes a new value, so its identity stands for its content.
 impl PartialEq for OpenGame {
     fn eq(&self, other: &OpenGame) -> bool {

@@ -30,8 +30,7 @@ pub struct Model {
     pub(crate) origin: Option<Origin>,
     /// The moment that this URL has opened, always with its time. Unlike `origin`, it outlasts the user's actions.
     pub(crate) opening_view: View,
-    /// The run before any edit, with which `Page::is_edited` compares. `None` after an edit that is not part of the run
-    /// yet, such as a half-typed caption.
+    /// The run before any edit, with which `Page::is_edited` compares.
     pub(crate) unedited: Option<Arc<Scenario>>,
 
     /// The picture of the cluster.
@@ -71,8 +70,8 @@ pub struct Model {
 
     /// The time up to which the author of this run's link has compared it with another; zero if the link names none.
     pub(crate) linked_end: Time,
-    /// True while a default run, a trial or a template is as `app/url/run.rs` opened it. It is then not autosaved, and
-    /// its URL has no moment. Each move and each edit clears it.
+    /// True while a default run, a trial or a template is as `app/url/run.rs` opened it. Its URL then has no moment.
+    /// Each move and each edit clears it.
     pub(crate) is_untouched: bool,
     /// True while an embed is not visible. It is then paused.
     pub(crate) is_away: bool,

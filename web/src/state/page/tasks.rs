@@ -29,7 +29,7 @@ pub enum Task {
     Open(Box<Route>),
     /// Goes to the route of the user's own run, which gets the parts that a route lacks.
     Reopen(Box<(Route, Extras)>),
-    /// Writes the present moment into the browser's history, because the user is about to leave.
+    /// Stores the user's work, and writes the present moment into the history, because the user is about to leave.
     LeavePlace,
     /// Opens a link.
     OpenLink(String),

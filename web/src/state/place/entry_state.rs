@@ -2,7 +2,7 @@
 //! reload, and the browser deletes them with the entry.
 //!
 //! ```text
-//! {"id": 4711, "text": "", "section": "elections", …the fields of `run/stored_extras.rs`}
+//! {"id": 4711, "text": "", "link": "#s2.…", "section": "elections", …the fields of `run/stored_extras.rs`}
 //! ```
 //!
 //! Earlier releases wrote only the text, or an object without an id, which has `name` and `branches` for the branches.
@@ -38,7 +38,9 @@ impl EntryId {
 pub struct EntryState {
     /// `None` if an earlier release has written it.
     pub id: Option<EntryId>,
-    /// The text of the run, if the URL does not have it.
+    /// The link to the screen, if the URL only stands in for it.
+    pub link: Option<String>,
+    /// The text of the run, if the link does not have it.
     pub text: Option<String>,
     /// The section of the library from which the user has come.
     pub section: Option<String>,
@@ -55,7 +57,8 @@ impl EntryState {
         let id = state.field("id").and_then(Value::count).map(EntryId);
         let text = (!text.is_empty()).then(|| text.to_owned());
         let section = state.field("section").and_then(read_string).map(String::from);
-        Some(EntryState { id, text, section, json })
+        let link = state.field("link").and_then(read_string).map(String::from);
+        Some(EntryState { id, link, text, section, json })
     }
 
     /// Returns the extras of the run. This unpacks each branch.
@@ -69,19 +72,26 @@ impl EntryState {
     }
 }
 
-/// Returns the JSON of the state for the open run. `text` is the part that its URL leaves out.
-pub(super) fn of(page: Page, EntryId(id): EntryId, text: &str) -> String {
+/// Returns the JSON of the state for the open run. `link` and `text` are the parts that its URL leaves out.
+pub(super) fn of(page: Page, EntryId(id): EntryId, link: Option<&str>, text: &str) -> String {
     let mut json = format!("{{\"id\": {id}, \"text\": ");
     write_string(&mut json, text);
-    if let Some(section) = page.last_section() {
-        json.push_str(", \"section\": ");
-        write_string(&mut json, &section);
+    for (field, value) in [("link", link), ("section", page.last_section().as_deref())] {
+        if let Some(value) = value {
+            json.extend([", \"", field, "\": "]);
+            write_string(&mut json, value);
+        }
     }
 
+    extras(page).write(&mut json);
+    json + "}"
+}
+
+/// Returns the stored form of the open run's extras.
+pub(in crate::state) fn extras(page: Page) -> StoredExtras {
     let mut extras = extras_to_store(page);
     let branches = stored_branches(page, std::mem::take(&mut extras.branches));
-    StoredExtras { branches, ..StoredExtras::of(&extras) }.write(&mut json);
-    json + "}"
+    StoredExtras { branches, ..StoredExtras::of(&extras) }
 }
 
 /// Returns the extras of the open run, as far as they belong into the entry.
@@ -94,9 +104,9 @@ fn extras_to_store(page: Page) -> Extras {
 
 /// Returns a number that changes with the extras of the open run, and is quick to compute.
 pub(super) fn extras_digest(page: Page) -> u64 {
-    let Extras { name, branches, servers, role } = extras_to_store(page);
+    let Extras { name, branches, servers, role, work } = extras_to_store(page);
     let others: Vec<_> = branches.iter().map(|branch| (&branch.name, branch.from, branch.end)).collect();
-    Digest::of(&(name, others, servers.stored_name(), role.stored_name()))
+    Digest::of(&(name, others, servers.stored_name(), role.stored_name(), work.drafts))
 }
 
 /// The branches of the last state. Packing a long one takes a frame, and most of them stay from one write to the next.

@@ -7,9 +7,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_engine::share_link::route::{Overlay, Place, Route};
-use raft_sim_scenario::format;
+use raft_sim_engine::share_link::route::{Overlay, Route};
 
 use super::entry_state::{self, EntryId, EntryState};
 use super::opening::{self, Arrival};
@@ -45,6 +43,8 @@ struct Entry {
     extras: u64,
     /// True if the fragment did not open, and nothing has been written since.
     has_not_opened: bool,
+    /// True if the fragment has the screen itself, although it should only stand in for it.
+    lacks_stand_in: bool,
 }
 
 impl Entry {
@@ -54,7 +54,7 @@ impl Entry {
     }
 
     fn is_up_to_date(&self, page: Page, route: &Route) -> bool {
-        self.route == *route && self.extras == entry_state::extras_digest(page)
+        !self.lacks_stand_in && self.route == *route && self.extras == entry_state::extras_digest(page)
     }
 }
 
@@ -94,7 +94,7 @@ pub fn follow(page: Page, title_of: fn(Page) -> String) {
         position.get();
         diagram.get();
         page.version.track();
-        page.track_branches();
+        page.track_extras();
         page.pace.track();
         page.contrast.track();
         page.language.track();
@@ -129,7 +129,7 @@ fn keep_unwritten(page: Page) -> bool {
         unwritten::forget(id);
         return true;
     }
-    let (fragment, state) = contents(page, id, &route);
+    let Contents { fragment, state, .. } = Contents::of(page, id, &route);
     unwritten::keep(id, &fragment, &state)
 }
 
@@ -145,7 +145,10 @@ pub(super) fn arrive(page: Page, arrival: Arrival) {
 
     if arrival == Arrival::Url && !page.is_embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), Occasion::Staying));
-        entry.id = EntryState::current().and_then(|state| state.id);
+        let state = EntryState::current();
+        entry.id = state.as_ref().and_then(|state| state.id);
+        entry.lacks_stand_in =
+            state.is_none_or(|state| state.link.is_none()) && screen_route::stand_in(page, &entry.route).is_some();
         entry.visit = page.visit.get_untracked();
         entry.extras = entry_state::extras_digest(page);
         entry.has_not_opened = false;
@@ -270,10 +273,11 @@ fn update_later(page: Page, milliseconds: u64) {
 
 fn write(page: Page, route: Route, mode: WriteMode) {
     let id = EntryId::random();
-    let (fragment, state) = contents(page, id, &route);
+    let Contents { fragment, link, state } = Contents::of(page, id, &route);
 
     let extras = entry_state::extras_digest(page);
-    let is_other_run = fragment != host::fragment() || extras != history(page).entry.borrow().extras;
+    let current_link = EntryState::current().and_then(|state| state.link).unwrap_or_else(host::fragment);
+    let is_other_run = link != current_link || extras != history(page).entry.borrow().extras;
 
     // An iframe shares the history of its host, and must not add entries to it.
     let pushes = mode == WriteMode::Push && is_other_run && host::is_top();
@@ -286,44 +290,28 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     }
 
     let visit = page.visit.get_untracked();
-    let written = Entry { fragment: host::fragment(), id: Some(id), route, visit, extras, has_not_opened: false };
+    let written = Entry { fragment: host::fragment(), id: Some(id), route, visit, extras, ..Entry::default() };
     if let Some(old_id) = history(page).entry.replace(written).id {
         unwritten::forget(old_id);
     }
     set_behind(false);
 }
 
-/// Returns the fragment and the state of an entry for a route.
-fn contents(page: Page, id: EntryId, route: &Route) -> (String, String) {
-    let max_bytes = MAX_LINK.saturating_sub(host::url_without_fragment().len());
-    let (fragment, text) = match screen_route::stand_in(page, route) {
-        Some(stand_in) => (fit_into_url(stand_in, max_bytes).0, format(&page.read(Playback::linked_scenario))),
-        None => fit_into_url(route.clone(), max_bytes),
-    };
-    (fragment, entry_state::of(page, id, &text))
+/// The things to write into an entry.
+struct Contents {
+    fragment: String,
+    /// The link to the screen, for which the fragment may only stand in.
+    link: String,
+    state: String,
 }
 
-/// Returns a fragment of at most this many bytes, and the text that it leaves out.
-fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
-    let fragment = route.to_string();
-    if fragment.len() <= max_bytes {
-        return (fragment, String::new());
+impl Contents {
+    fn of(page: Page, id: EntryId, route: &Route) -> Contents {
+        let (link, text) = screen_route::fitted(route.clone());
+        let stand_in = screen_route::stand_in(page, route).map(|stand_in| screen_route::fitted(stand_in).0);
+        let state = entry_state::of(page, id, stand_in.as_ref().map(|_| link.as_str()), &text);
+        Contents { fragment: stand_in.unwrap_or_else(|| link.clone()), link, state }
     }
-
-    // The back link can contain a second whole run, which matters less than the open one.
-    let back_contains_run =
-        route.back.as_ref().is_some_and(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_)));
-    if back_contains_run {
-        route.back = None;
-        return fit_into_url(route, max_bytes);
-    }
-
-    let text = match &route.place {
-        Place::Scenario(run) => format(run),
-        Place::Text(text) => text.clone(),
-        _ => return (fragment, String::new()),
-    };
-    (Route { place: Place::Large(screen_route::id_of(&text)), ..route }.to_string(), text)
 }
 
 /// Remembers the open run under the id of the page's entry.

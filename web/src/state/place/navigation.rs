@@ -18,6 +18,7 @@ use crate::signal::*;
 use crate::state::page::Page;
 use crate::state::page::tasks::Task;
 use crate::state::playback::{Edit, OpenStep, Playback};
+use crate::state::recent;
 use crate::state::run::open_run::{Extras, OpenRun, Servers};
 use crate::state::workspace::STOPS;
 use crate::state::workspace::side_panel::first_tab;
@@ -72,8 +73,8 @@ impl Page {
         }
 
         self.update(|model| release(&mut model.playback));
-        self.mark_unedited();
         self.activity.set(activity);
+        self.mark_unedited();
         self.adapt_playback();
         debug_assert!(layout != Layout::Tools || !self.read(Playback::is_staged), "only the clock drives a sandbox");
     }
@@ -93,14 +94,18 @@ impl Page {
         !self.has_lesson() && self.with(|model| model.unedited != Some(model.playback.scenario().clone()))
     }
 
-    /// Notes an edit that the run does not show, such as a half-typed caption.
-    pub fn mark_edited(&self) {
-        self.update(|model| model.unedited = None);
+    /// Makes the present run the baseline of [`Page::is_edited`], after a change that the user did not make.
+    pub(in crate::state) fn mark_unedited(&self) {
+        self.update(|model| model.unedited = Some(model.playback.scenario().clone()));
+        recent::follow_page(*self);
     }
 
-    /// Makes the present run the baseline of [`Page::is_edited`], after a change that the user did not make.
-    pub fn mark_unedited(&self) {
-        self.update(|model| model.unedited = Some(model.playback.scenario().clone()));
+    /// Makes changes of the run that are no work of the user. Their record stays as it was before.
+    pub fn without_edit(&self, change: impl FnOnce()) {
+        recent::store(*self);
+        let was_edited = self.is_edited();
+        change();
+        if was_edited { recent::follow_page(*self) } else { self.mark_unedited() }
     }
 
     /// Goes on within the same place, such as to the next stop of a lesson. This replaces the entry of the history.
@@ -173,11 +178,7 @@ impl Page {
     /// Gives an experiment the whole picture. The way back leads to the author's parts, so this is no edit.
     pub(in crate::state) fn show_everything(&self) {
         if self.scenario().labels.show.is_some() {
-            let was_edited = self.is_edited();
-            self.apply(Edit::ShowEverything);
-            if !was_edited {
-                self.mark_unedited();
-            }
+            self.without_edit(|| _ = self.apply(Edit::ShowEverything));
         }
     }
 

@@ -6,11 +6,12 @@
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
+use raft_sim_engine::share_link::{MAX_LINK, View};
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::{Scenario, Speed, format};
+use raft_sim_scenario::{Scenario, Speed, format, parse};
 
+use crate::host;
 use crate::signal::*;
 use crate::state::page::{Dialog, Model, Page};
 use crate::state::place::activity::{Layout, asks_for_story, stop_name};
@@ -104,12 +105,52 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     route
 }
 
-/// Returns the route that the URL shows in place of that of the screen, if another tab could not go on from there.
+/// Returns the route that the URL shows in place of that of the screen, if others must not get that one. People hand
+/// out and hand in what their address bar has.
 pub(super) fn stand_in(page: Page, route: &Route) -> Option<Route> {
+    if untrack(|| page.activity()).sandbox().is_none() {
+        return None;
+    }
+
+    let mut shown = route.clone();
+    shown.back.take_if(|back| has_sample_solution(&back.place));
+
     // The name of a library's exercise is a part of the route.
     let has_own_run = matches!(route.place, Place::Scenario(_) | Place::Text(_)) && route.library_scenario.is_none();
-    let attempt = if has_own_run { page.read(Playback::attempt_behind_counterexample) } else { None };
-    Some(Route { place: Place::Scenario(attempt?), ..route.clone() })
+    if page.scenario().has_sample_solution() {
+        shown = Route { typed_rule: None, ..page.read(|playback| playback.shared_route(shown)) };
+    } else if has_own_run && let Some(attempt) = page.read(Playback::attempt_behind_counterexample) {
+        shown.place = Place::Scenario(attempt);
+    }
+    (shown != *route).then_some(shown)
+}
+
+fn has_sample_solution(place: &Place) -> bool {
+    match place {
+        Place::Scenario(run) => run.has_sample_solution(),
+        Place::Text(text) => parse(text).is_ok_and(|parsed| parsed.scenario.has_sample_solution()),
+        _ => false,
+    }
+}
+
+/// Returns the fragment for a route, which fits into a URL, and the text that it leaves out.
+pub(in crate::state) fn fitted(mut route: Route) -> (String, String) {
+    let fragment = route.to_string();
+    if host::url_without_fragment().len() + fragment.len() <= MAX_LINK {
+        return (fragment, String::new());
+    }
+
+    // The back link can contain a second whole run, which matters less than the open one.
+    if route.back.take_if(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_))).is_some() {
+        return fitted(route);
+    }
+
+    let text = match &route.place {
+        Place::Scenario(run) => format(run),
+        Place::Text(text) => text.clone(),
+        _ => return (fragment, String::new()),
+    };
+    (Route { place: Place::Large(id_of(&text)), ..route }.to_string(), text)
 }
 
 /// Returns a route with only the run, and its present stop or moment.

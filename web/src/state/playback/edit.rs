@@ -32,10 +32,11 @@ pub use self::branches::BranchEdit;
 pub use self::captions::TypedCaptions;
 pub(super) use self::guarded::GuardedTimeline;
 pub use self::servers::for_program;
-use self::undo::{Checkpoint, UndoStep};
-pub use self::undo::{Travel, UndoHistory};
+use self::undo::Checkpoint;
+pub use self::undo::{StoryVersion, Travel, UndoHistory, UndoStep};
 use super::{Pace, Playback};
 use crate::state::run::open_run::{OpenRun, Role};
+use crate::state::run::work::DraftField;
 
 /// A change of the open run.
 #[derive(Debug)]
@@ -74,8 +75,14 @@ pub enum Edit {
     TypedCaptions(TypedCaptions),
     /// Writes the user's answer to the shown question. Until it is final, the question's reason stays hidden.
     Answer { text: String, is_final: bool },
+    /// Keeps the text of a field that a button has yet to apply, or forgets it for `None`.
+    Draft(DraftField, Option<String>),
+    /// Takes a version of the story editor. It precedes the [`Edit::Story`] that shows it, and is the step for Undo.
+    Drawing(Box<StoryVersion>, UndoStep),
     /// Shows the story of an editor at the editor's moment.
     Story(Arc<Scenario>, Cursor),
+    /// Like `Story`, for the story of which Auto has played a copy. Undo forgets that copy.
+    ReturnToStory(Arc<Scenario>, Cursor),
 
     /// Lists all texts as supplied, as those of a chapter are.
     SupplyAll,
@@ -140,6 +147,23 @@ impl Edit {
         self.treatment(playback).cause
     }
 
+    /// Returns true if it brings words of the user, which nobody could make again by a few clicks.
+    pub fn is_typed(&self) -> bool {
+        match self {
+            Edit::Type(_) | Edit::Title(_) | Edit::Answer { .. } | Edit::Branch(BranchEdit::Rename(..)) => true,
+            Edit::AddStop(_) | Edit::CaptionHere(_) | Edit::Caption(..) | Edit::TypedCaptions(_) => true,
+            Edit::Draft(_, text) => text.is_some(),
+            Edit::Drawing(_, step) => *step != UndoStep::None,
+            Edit::Rules { rules, .. } => !rules.is_empty(),
+            _ => false,
+        }
+    }
+
+    /// Returns true if the user has asked for it, even if Undo does not stop at it.
+    pub fn is_users(&self, playback: &Playback) -> bool {
+        self.cause(playback) != Cause::Page || matches!(self, Edit::Branch(_) | Edit::Draft(..))
+    }
+
     fn treatment(&self, playback: &Playback) -> Treatment {
         let (cause, undo) = match self {
             Edit::Act(_) | Edit::LetFlow | Edit::Wait(_) | Edit::AddStop(_) => (Cause::Action, UndoStep::Own),
@@ -154,8 +178,12 @@ impl Edit {
             Edit::CaptionHere(_) | Edit::Answer { .. } => (Cause::Action, UndoStep::Typing),
             // The way back is the link to the story's stop.
             Edit::CutOpenStep => (Cause::Action, UndoStep::None),
-            // An editor has a history of its own, and also sends this edit to follow an Undo.
-            Edit::Story(..) => (Cause::Editor, UndoStep::None),
+            // The editor only follows another edit.
+            Edit::Drawing(_, UndoStep::None) => (Cause::Page, UndoStep::None),
+            Edit::Drawing(_, step) => (Cause::Editor, *step),
+            Edit::Story(..) | Edit::ReturnToStory(..) => (Cause::Editor, UndoStep::None),
+            // A field has the browser's own undo.
+            Edit::Draft(..) => (Cause::Page, UndoStep::None),
             Edit::Travel(_) => (Cause::Return, UndoStep::None),
             // Names outlast Undo, and a deleted branch has a button that restores it.
             Edit::Branch(_) => (Cause::Page, UndoStep::None),
@@ -172,14 +200,15 @@ impl Playback {
     /// Makes an edit with all its repairs. The error says why the edit is impossible, and the run is then unchanged.
     pub fn apply(&mut self, edit: Edit) -> Result<Applied, Text> {
         let Treatment { cause, undo, reports_other_exercise } = edit.treatment(self);
+        let is_typed = edit.is_typed();
+        self.timeline.work.document = Some(self.document());
         let before = Checkpoint::of(self);
         if cause == Cause::Action {
             self.unfinished = None;
         }
 
-        let result = self.execute(edit);
-        self.undo.story = None;
-        result?;
+        self.execute(edit)?;
+        self.timeline.work.has_typed_text |= is_typed;
         self.repair(&before.run.scenario, cause);
         self.sync_history();
         if cause != Cause::Action {
@@ -215,7 +244,13 @@ impl Playback {
             Edit::Caption(line, typed) => self.edit_caption(line, &typed)?,
             Edit::TypedCaptions(typed) => self.keep_typed_captions(typed)?,
             Edit::Answer { text, is_final } => self.write_answer(&text, is_final),
+            Edit::Draft(field, text) => self.timeline.work.set_draft(field, text),
+            Edit::Drawing(version, _) => self.undo.story = Some(*version),
             Edit::Story(story, cursor) => self.show_story(&story, cursor),
+            Edit::ReturnToStory(story, cursor) => {
+                self.forget_copy_of(&story);
+                self.show_story(&story, cursor);
+            }
             Edit::SupplyAll => self.receive(Scenario::clone(self.scenario()).supplied_from(0)),
             Edit::ShowEverything => {
                 let labels = self.scenario().labels.showing(None);

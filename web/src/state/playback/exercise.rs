@@ -30,7 +30,8 @@ impl Playback {
         self.wait_after_steps(self.scenario().given_steps());
     }
 
-    fn wait_after_steps(&mut self, steps: usize) {
+    /// Goes to the moment after a number of steps, and waits at the text or question of the last one.
+    pub fn wait_after_steps(&mut self, steps: usize) {
         self.stand_still();
         self.halts.clear();
         self.timeline.approach_steps(steps, MAX_LINKED_EVENT as usize);

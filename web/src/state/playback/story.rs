@@ -320,7 +320,6 @@ impl Playback {
             if has_cover {
                 self.add_cover();
             }
-            self.continue_story_after_answer();
         }
     }
 

@@ -113,7 +113,7 @@ impl Page {
         });
         self.adapt_playback();
         self.pace.set(self.read(|playback| playback.pace));
-        self.notify_branches();
+        self.notify_extras();
 
         if at > Time::ZERO {
             self.seek(at);

@@ -2,26 +2,32 @@
 //! file adapts the page around it: the layout, the selection and the notices.
 
 use std::cell::RefCell;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
+use super::work::DraftField;
 use super::{first_run, undo};
 use crate::signal::*;
 use crate::state::page::{Page, Topic};
 use crate::state::place::activity::{Layout, RunKind};
-use crate::state::playback::{Applied, Cause, Edit};
+use crate::state::playback::{Applied, Cause, Edit, Playback};
+use crate::state::recent;
 use crate::text::common;
 
-/// Fires when the branches or their names may have changed. `Page::branches` would rebuild the field with a name.
+/// Fires when the extras of the run may have changed. `Page::branches` would rebuild the field with a branch's name.
 #[derive(Default)]
-struct BranchChanges(Trigger);
+struct ExtrasChanges(Trigger);
 
 /// The run that the user has last turned into another exercise.
 #[derive(Default)]
 struct OriginalExercise(RefCell<Option<Arc<Scenario>>>);
+
+/// The run that the page has last made of the user's rule. Its steps are not the user's.
+#[derive(Default)]
+struct CheckedRun(RefCell<Weak<Scenario>>);
 
 impl Page {
     /// Makes an edit. If it is impossible, a notice says why, and the result is false.
@@ -38,10 +44,22 @@ impl Page {
             self.experiment();
         }
 
+        let CheckedRun(checked) = self.state();
+        let is_check = matches!(edit, Edit::Attempt { .. });
+        let replaces_check = is_check && checked.borrow().as_ptr() == Arc::as_ptr(&self.scenario());
+        if !replaces_check && self.read(|playback| drops_work(&edit, playback)) {
+            recent::set_aside(*self);
+        }
+
         let cause = self.read(|playback| edit.cause(playback));
+        let is_users = self.read(|playback| edit.is_users(playback));
+        let is_typed = edit.is_typed();
         let is_travel = matches!(edit, Edit::Travel(_));
         let before = self.scenario();
         let result = self.update(|model| model.playback.apply(edit));
+        if is_check {
+            checked.replace(Arc::downgrade(&self.scenario()));
+        }
 
         // The selected server or message can be missing in the other version.
         if is_travel || (cause == Cause::Change && !has_same_participants(&before, &self.scenario())) {
@@ -52,9 +70,12 @@ impl Page {
         {
             self.follow_users_edit(&before, cause, applied);
         }
+        if result.is_ok() && is_users {
+            recent::note_edit(*self, is_typed);
+        }
         self.pace.set_if_new(self.read(|playback| playback.pace));
         self.refresh();
-        self.notify_branches();
+        self.notify_extras();
         result.map(|_| ())
     }
 
@@ -108,14 +129,39 @@ impl Page {
         self.inform_about(Topic::Refusal, heading, sentence);
     }
 
-    /// Subscribes to the branches and their names.
-    pub fn track_branches(&self) {
-        self.branches.track();
-        self.state::<BranchChanges>().0.track();
+    /// Returns the text in a field that a button has yet to apply, and subscribes to it.
+    pub fn draft(&self, field: DraftField) -> Option<String> {
+        self.track_extras();
+        self.read(|playback| playback.work().draft(field).map(String::from))
     }
 
-    pub(super) fn notify_branches(&self) {
-        self.state::<BranchChanges>().0.notify();
+    /// Keeps the text of such a field with the run, or forgets it for `None`.
+    pub fn set_draft(&self, field: DraftField, text: Option<String>) {
+        if self.read(|playback| playback.work().draft(field) != text.as_deref()) {
+            self.apply(Edit::Draft(field, text));
+        }
+    }
+
+    /// Subscribes to the extras of the run, such as its branches with their names.
+    pub fn track_extras(&self) {
+        self.branches.track();
+        self.state::<ExtrasChanges>().0.track();
+    }
+
+    pub(super) fn notify_extras(&self) {
+        self.state::<ExtrasChanges>().0.notify();
+    }
+}
+
+/// Returns true if an edit takes work out of the run, although the user neither deletes nor undoes that.
+fn drops_work(edit: &Edit, playback: &Playback) -> bool {
+    let run = playback.scenario();
+    match edit {
+        Edit::Type(typed) => playback.is_other_document(typed),
+        Edit::Variant(variant) => !variant.steps.starts_with(&run.steps),
+        Edit::Rules { .. } => run.has_sample_solution(),
+        Edit::Attempt { .. } => run.has_sample_solution() || !run.is_intact() || run.steps.len() > run.given_steps(),
+        _ => false,
     }
 }
 

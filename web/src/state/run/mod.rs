@@ -5,6 +5,7 @@
 
 mod access;
 pub mod open_run;
+pub mod work;
 pub mod stored_extras;
 pub mod stored_branch;
 pub(crate) mod actions;

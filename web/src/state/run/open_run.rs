@@ -5,6 +5,8 @@ use std::sync::Arc;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::Scenario;
 
+use super::work::Work;
+
 /// A run without its moment.
 #[derive(Clone, Debug)]
 pub struct OpenRun {
@@ -26,6 +28,8 @@ pub struct Extras {
     pub servers: Servers,
     /// The user's part in an exercise.
     pub role: Role,
+    /// The document from which it began, and the texts in its fields.
+    pub work: Work,
 }
 
 /// The servers that the user has chosen for a run.

@@ -1,9 +1,10 @@
-//! The one stored form of a run's [`Extras`]: fields of a JSON object. A saved run, the autosave and an entry of the
-//! browser's history each have them beside their own fields.
+//! The one stored form of a run's [`Extras`]: fields of a JSON object. A saved run, a record of recent work and an
+//! entry of the browser's history each have them beside their own fields.
 //!
 //! ```text
 //! "servers": "program", "role": "student", "exercise": "#s2.…", "future": "the open branch",
-//! "futures": [{"name": "", "from": 900000, "link": "#s2.…&at=2s"}]
+//! "futures": [{"name": "", "from": 900000, "link": "#s2.…&at=2s"}],
+//! "document": "9f3a…", "typed": true, "drafts": {"rule.majority": "voters /"}
 //! ```
 //!
 //! An empty field is left out. Users keep files with these fields, and a tab with an earlier release reads the same
@@ -16,9 +17,10 @@ use raft_sim_scenario::{Scenario, format, parse, text};
 
 use super::open_run::{Extras, Role, Servers};
 use super::stored_branch::{MAX_BRANCHES, SavedBranch};
+use super::work::Work;
 use crate::state::raw_json::{self, read_string, write_string};
 
-/// The names of the fields.
+/// The names of the fields, beside those of [`Work`].
 pub const FIELDS: [&str; 5] = ["servers", "role", "exercise", "future", "futures"];
 
 /// The extras of a run as they are stored.
@@ -34,17 +36,20 @@ pub struct StoredExtras {
     pub role: String,
     /// The exercise that a student has begun: its link, or its text if that link would be too long.
     pub exercise: String,
+    /// The document and the drafts.
+    pub work: Work,
 }
 
 impl StoredExtras {
     /// Returns the stored form of some extras.
-    pub fn of(Extras { name, branches, servers, role }: &Extras) -> StoredExtras {
+    pub fn of(Extras { name, branches, servers, role, work }: &Extras) -> StoredExtras {
         StoredExtras {
             name: clean(name),
             branches: branches.iter().map(SavedBranch::of).collect(),
             servers: servers.stored_name().into(),
             role: role.stored_name().into(),
             exercise: role.exercise().map(|exercise| link_or_text(exercise)).unwrap_or_default(),
+            work: work.clone(),
         }
     }
 
@@ -59,12 +64,13 @@ impl StoredExtras {
             branches: self.branches.iter().filter_map(SavedBranch::branch).collect(),
             servers: Servers::of_stored(&self.servers),
             role: Role::of_stored(&self.role, exercise),
+            work: self.work.clone(),
         }
     }
 
     /// Adds the fields to an object that has others already.
     pub fn write(&self, out: &mut String) {
-        let StoredExtras { name, branches, servers, role, exercise } = self;
+        let StoredExtras { name, branches, servers, role, exercise, work } = self;
         let texts = [("servers", servers), ("role", role), ("exercise", exercise), ("future", name)];
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             out.extend([", \"", field, "\": "]);
@@ -78,6 +84,7 @@ impl StoredExtras {
         if !branches.is_empty() {
             out.push(']');
         }
+        work.write(out);
     }
 
     /// Reads the fields of an object, and checks no link. The error says what is wrong with its branches.
@@ -95,6 +102,7 @@ impl StoredExtras {
             servers: string("servers").into(),
             role: string("role").into(),
             exercise: string("exercise").into(),
+            work: Work::read(&fields),
         })
     }
 

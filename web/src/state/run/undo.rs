@@ -29,7 +29,7 @@ pub struct UndoState {
 /// Takes note of an edit.
 pub(super) fn follow(page: Page, applied: Applied) {
     if applied.is_undo_step {
-        page.state::<UndoState>().notice.set_if_new(applied.replaced_future.map(Surprise::Branched));
+        show_notice(page, applied.replaced_future.map(Surprise::Branched));
         // One click can make several edits, such as the crash and the start of a restart.
         join(page);
     }
@@ -42,11 +42,23 @@ pub fn join(page: Page) {
     scheduler::spawn(async move { page.update(|model| model.playback.undo.is_joining = false) });
 }
 
-/// Returns true in the sandbox if the history goes on in a direction, and subscribes to that.
+/// The whiteboard needs no notice: it has both buttons, and a move there keeps the later steps.
+fn show_notice(page: Page, surprise: Option<Surprise>) {
+    let is_on_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
+    page.state::<UndoState>().notice.set_if_new(if is_on_whiteboard { None } else { surprise });
+}
+
+/// Returns true if the layout has Undo and the history goes on in a direction, and subscribes to that.
 pub fn is_possible(page: Page, travel: Travel) -> bool {
     page.version.track();
-    let is_sandbox = page.layout.get() == Layout::Tools && !page.is_embed;
-    is_sandbox && page.read(|playback| playback.undo.next(travel).is_some())
+    // A half-typed caption makes no new version of the run.
+    page.track_extras();
+    let has_undo = match page.layout.get() {
+        Layout::Tools => !page.is_embed,
+        Layout::Whiteboard => !page.embed_options.readonly,
+        _ => false,
+    };
+    has_undo && page.read(|playback| playback.undo.next(travel).is_some())
 }
 
 /// Takes one step in the history, and pauses.
@@ -56,5 +68,5 @@ pub fn travel(page: Page, travel: Travel) {
 
     let surprise = if travel == Travel::Undo { Surprise::Undone(time) } else { Surprise::Redone(time) };
     let can_redo = page.read(|playback| playback.undo.next(Travel::Redo).is_some());
-    page.state::<UndoState>().notice.set(can_redo.then_some(surprise));
+    show_notice(page, can_redo.then_some(surprise));
 }

@@ -2,7 +2,7 @@
 //! sandbox's story editor. All of them show the open run, so a switch between them loads nothing.
 
 pub(crate) mod mode;
-mod open_story;
+pub(crate) mod open_story;
 pub(crate) mod story_editor;
 mod story_diagram;
 pub(crate) mod chronicle;

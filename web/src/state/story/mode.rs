@@ -164,8 +164,7 @@ impl Page {
 
         self.enter(original.sandbox.into());
         self.reset_selections();
-        self.apply(Edit::Story(original.story, original.cursor));
-        self.mark_unedited();
+        self.without_edit(|| _ = self.apply(Edit::ReturnToStory(original.story, original.cursor)));
 
         let visit = self.visit.get_untracked();
         self.state::<ByHand>().reached.set(reached.map(|route| ReachedMoment { route, visit }));
@@ -228,8 +227,7 @@ impl Page {
         self.enter(whiteboard.clone().playing_copy(route_to_story).into());
         self.reset_selections();
         self.keep_way_to_later_steps();
-        self.apply(Edit::LetFlow);
-        self.mark_unedited();
+        self.without_edit(|| _ = self.apply(Edit::LetFlow));
 
         // Any other run has lost nothing, so By hand simply continues its copy.
         let has_lost_steps = !self.scenario().steps.starts_with(&story.steps);

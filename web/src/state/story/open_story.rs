@@ -20,6 +20,9 @@ use crate::state::playback::{CoverPhase, OpenStep, StoryCommand, is_story};
 use crate::state::run::open_run::Servers;
 use crate::state::workspace::DiagramKind;
 
+/// The end of a story's id in the URL while the story is not saved. A reload must not prefer the stored, older version.
+pub const UNSAVED: &str = "-unsaved";
+
 impl Page {
     /// Returns true if the run is in the viewer, and does not subscribe to that.
     pub fn is_in_viewer(&self) -> bool {

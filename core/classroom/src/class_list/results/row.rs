@@ -180,7 +180,7 @@ impl<'a, T> Sorted<'a, T> {
 /// Returns the rank of a solution, by its verdict and then by its written texts. The best one has the lowest rank.
 fn rank(graded: &Graded) -> (u8, Reverse<usize>) {
     let of_verdict = match graded.verdict {
-        Verdict::Solved(_) | Verdict::RulesRight | Verdict::RulesLeftOut => 0,
+        Verdict::Solved(_) | Verdict::RulesRight => 0,
         Verdict::Other(_) | Verdict::Elsewhere => 2,
         _ => 1,
     };

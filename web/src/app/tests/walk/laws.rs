@@ -7,7 +7,8 @@ use std::sync::Arc;
 
 use raft_sim_engine::share_link::route::Place;
 
-use super::moves::{FILE, Move, Start};
+use super::marks::{self, Mark, Thing, words_on};
+use super::moves::{FILE, Link, Move, Start};
 use crate::app::chunks::COURSE;
 use crate::app::tests::seen::Script;
 use crate::app::tests::{Seen, Tab};
@@ -20,16 +21,33 @@ use crate::state::page::{Model, Page};
 use crate::state::place::activity::Layout;
 use crate::state::place::navigation::Origin;
 use crate::state::place::{history, opening, screen_route};
+use crate::state::recent::offer;
 use crate::state::sharing::shared_run::Shared;
-use crate::whiteboard::session::UNSAVED;
+use crate::state::story::open_story::UNSAVED;
 
 type Outcome = Result<(), String>;
 
+/// The way in which a walk is made. Each is made in both.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Pace {
+    /// Each screen is compared with a reloaded copy, for which the page stores all that it has.
+    Careful,
+    /// The next move can come while the page still waits to store.
+    Hasty,
+}
+
 /// A user with one or two tabs.
 pub struct Walker {
+    pace: Pace,
     browser: Rc<Browser>,
     /// The first one is in front.
     tabs: Vec<WalkedTab>,
+    /// All that the user has made, and not taken back.
+    marks: Vec<Mark>,
+    /// False once the storage has been full or forbidden.
+    has_room: bool,
+    /// True if an Undo has had to wait for the tools, so that it can happen in any later move.
+    has_late_undo: bool,
 }
 
 struct WalkedTab {
@@ -38,6 +56,10 @@ struct WalkedTab {
     left: BTreeMap<usize, Shown>,
     /// The URL and the screen for which a reload and a fresh page were tried last.
     tried: Option<(String, Seen)>,
+    /// The link of the document on the screen, if the walk knows it.
+    document: Option<Link>,
+    /// The latest thing that the user has made on that document.
+    latest: Option<Mark>,
 }
 
 /// A screen, and the parts of it that the page promises to bring back.
@@ -46,8 +68,6 @@ struct Shown {
     seen: Seen,
     /// False while the run moves, and for a link that the page has not written: it starts to play when it opens.
     has_moment: bool,
-    /// True if the URL has the text of a rule's field. Otherwise the field gets the tab's latest draft.
-    has_draft: bool,
     /// True for an error in place of the URL's content.
     is_refused: bool,
     /// True if the page was on the way to another place, or to another moment.
@@ -68,7 +88,6 @@ impl Shown {
             Shown {
                 seen: Seen::of(page),
                 has_moment: has_chosen_moment && !is_on_way && !plays_from_link,
-                has_draft: page.activity().sandbox().is_some_and(|sandbox| sandbox.typed_rule.is_some()),
                 is_refused: history::has_refused_url(page),
                 is_between: is_busy || (has_only_url && is_url_behind),
             }
@@ -89,9 +108,6 @@ impl Shown {
         // A story that only the URL has gets a new id with each attempt to save it.
         if self.seen.place.saved_story.as_ref().is_some_and(|id| id.ends_with(UNSAVED)) {
             seen.place.saved_story = seen.place.saved_story.and(self.seen.place.saved_story.clone());
-        }
-        if !self.has_draft {
-            seen.place.typed_rules = seen.place.typed_rules.and(self.seen.place.typed_rules.clone());
         }
         expect_same(&format!("{law}: the place"), &self.seen.place, &seen.place)?;
         expect_same(&format!("{law}: the run"), &self.seen.run, &seen.run)?;
@@ -132,7 +148,7 @@ fn expect_same<T: PartialEq + Debug>(law: &str, expected: &T, found: &T) -> Outc
 }
 
 impl Walker {
-    pub fn begin(start: &Start) -> Result<Walker, String> {
+    pub fn begin(start: &Start, pace: Pace) -> Result<Walker, String> {
         let browser = fresh_browser();
         browser.downloads.set(start.downloads);
         browser.room.set(start.room);
@@ -141,18 +157,109 @@ impl Walker {
         }
 
         let tab = Tab::open_in(&browser, &start.link.fragment());
-        let mut walker = Walker { browser, tabs: vec![WalkedTab::of(tab)] };
-        walker.tabs[0].check_screen()?;
+        let mut walker = Walker {
+            pace,
+            browser,
+            tabs: vec![WalkedTab::of(tab)],
+            marks: Vec::new(),
+            has_late_undo: false,
+            has_room: start.room == Room::Plenty,
+        };
+        walker.tabs[0].arrive_at(Some(start.link));
+        walker.check_screen()?;
         Ok(walker)
     }
 
     pub fn make(&mut self, next: &Move) -> Outcome {
+        let before = words_on(&self.tabs[0].tab);
+        let story = self.tabs[0].tab.seen();
         match next {
             Move::SwitchTab => self.switch_tab(),
             Move::SetRoom(room) => self.set_room(*room),
-            _ => self.tabs[0].make(next)?,
+            Move::ComeBack => self.come_back()?,
+            Move::Make(number) => self.make_thing(*number, &before),
+            _ => {
+                self.tabs[0].make(next)?;
+                self.has_late_undo |= next.is_undo() && self.tabs[0].tab.is_downloading();
+                let has_late_undo = self.has_late_undo;
+                self.forget_taken_back(&before, |thing| has_late_undo || next.takes_back(thing));
+            }
         }
-        self.tabs[0].check_screen()
+        self.follow_saved_story(&story);
+        self.check_screen()
+    }
+
+    /// Each entry of a saved story opens its latest version, so an edit changes what Back returns to.
+    fn follow_saved_story(&mut self, before: &Seen) {
+        let after = self.tabs[0].tab.seen();
+        let story = &after.place.saved_story;
+        if story.is_some() && *story == before.place.saved_story && after.run != before.run {
+            for tab in &mut self.tabs {
+                tab.left.retain(|_, left| left.seen.place.saved_story != *story);
+            }
+        }
+    }
+
+    fn check_screen(&mut self) -> Outcome {
+        let front = &mut self.tabs[0];
+        if front.tab.read(opening::is_underway) {
+            return if front.tab.is_downloading() { Ok(()) } else { Err("an opening is left half done".into()) };
+        }
+        marks::check_secrets(&front.tab)?;
+        if self.pace == Pace::Careful { front.compare_with_other_pages() } else { Ok(()) }
+    }
+
+    /// Closes all tabs, and looks for all that was made.
+    pub fn finish(self) -> Outcome {
+        drop(self.tabs);
+        if self.has_room && !self.marks.is_empty() {
+            marks::check_reachable(&self.browser, &self.marks)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn make_thing(&mut self, number: u64, before: &str) {
+        let tab = &self.tabs[0].tab;
+        let Some(thing) = tab.read(|page| Thing::choose(page, number)) else { return };
+        let (entry, _) = tab.position();
+        let mark = thing.make(tab, number);
+
+        if tab.position().0 != entry {
+            self.tabs[0].left.retain(|index, _| *index < entry);
+        }
+        self.forget_taken_back(before, |earlier| thing.replaces(earlier));
+        self.marks.extend(mark.clone());
+        self.tabs[0].latest = mark;
+    }
+
+    /// Forgets the marks that a move was allowed to remove from the screen, and has removed. The game stores a win.
+    fn forget_taken_back(&mut self, before: &str, may_remove: impl Fn(Thing) -> bool) {
+        let tab = &self.tabs[0].tab;
+        let after = words_on(tab);
+        let is_won = tab.read(|page| page.game.get().is_some_and(|open| open.game.is_won()));
+        self.marks.retain(|mark| !(mark.is_in(before) && (is_won || (may_remove(mark.thing) && !mark.is_in(&after)))));
+    }
+
+    fn come_back(&mut self) -> Outcome {
+        let WalkedTab { tab, document, latest, .. } = self.tabs.remove(0);
+        let latest = latest.filter(|mark| self.has_room && mark.is_in(&words_on(&tab)));
+        drop(tab);
+
+        let downloads = self.browser.downloads.replace(Downloads::Arrive);
+        let url = document.map(Link::fragment).unwrap_or_default();
+        self.tabs.insert(0, WalkedTab::of(Tab::open_in(&self.browser, &url)));
+        self.tabs[0].arrive_at(document);
+        self.browser.downloads.set(downloads);
+
+        let tab = &self.tabs[0].tab;
+        let shown = |tab: &Tab| (tab.seen().run, tab.seen().place.typed_rules);
+        expect_same("a link opens as in a fresh browser", &shown(&Tab::open_in(&fresh_browser(), &url)), &shown(tab))?;
+
+        let Some(latest) = latest.filter(|_| document.is_some()) else { return Ok(()) };
+        let copy = tab.reloaded_copy();
+        copy.act(offer::take);
+        if latest.is_in(&words_on(&copy)) { Ok(()) } else { Err(format!("a link offers the work on it\n  {latest:?}")) }
     }
 
     fn switch_tab(&mut self) {
@@ -168,6 +275,7 @@ impl Walker {
         // A browser that forbids the storage does so for the whole visit.
         if self.browser.room.get() != Room::Forbidden {
             self.browser.room.set(room);
+            self.has_room &= room == Room::Plenty;
         }
     }
 }
@@ -180,10 +288,30 @@ fn fresh_browser() -> Rc<Browser> {
 
 impl WalkedTab {
     fn of(tab: Tab) -> WalkedTab {
-        WalkedTab { tab, left: BTreeMap::new(), tried: None }
+        WalkedTab { tab, left: BTreeMap::new(), tried: None, document: None, latest: None }
+    }
+
+    /// Notes the link that the user has just opened, if it has led to a document.
+    fn arrive_at(&mut self, link: Option<Link>) {
+        let shown = Shown::of(&self.tab);
+        let has_run = !matches!(shown.seen.place.layout, Layout::Library | Layout::Lesson | Layout::Missing);
+        let is_open = !shown.is_refused && !self.tab.is_downloading() && shown.seen.place.dialog.is_none();
+        self.document = link.filter(|_| has_run && is_open);
+        self.latest = None;
     }
 
     fn make(&mut self, next: &Move) -> Outcome {
+        let url = self.tab.fragment();
+        self.make_and_compare(next)?;
+        match next {
+            Move::Follow(link) | Move::Type(link) if self.tab.fragment() != url => self.arrive_at(Some(*link)),
+            _ if !next.stays_on_document() => self.arrive_at(None),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn make_and_compare(&mut self, next: &Move) -> Outcome {
         let tab = &self.tab;
         let (entry, _) = tab.position();
         let before = Shown::of(tab);
@@ -202,7 +330,9 @@ impl WalkedTab {
             Move::Deliver => _ = tab.deliver_download(),
             Move::FailDownloads => tab.fail_downloads(),
             Move::ToolsArrive => return let_tools_arrive(tab),
-            Move::SwitchTab | Move::SetRoom(_) => unreachable!("the walker makes these"),
+            Move::SwitchTab | Move::SetRoom(_) | Move::ComeBack | Move::Make(_) => {
+                unreachable!("the walker makes these")
+            }
         }
 
         let (new_entry, _) = tab.position();
@@ -233,12 +363,8 @@ impl WalkedTab {
         }
     }
 
-    fn check_screen(&mut self) -> Outcome {
+    fn compare_with_other_pages(&mut self) -> Outcome {
         let tab = &self.tab;
-        if tab.read(opening::is_underway) {
-            return if tab.is_downloading() { Ok(()) } else { Err("an opening is left half done".into()) };
-        }
-
         let shown = Shown::of(tab);
         let tried = Some((tab.fragment(), shown.seen.clone()));
         if std::mem::replace(&mut self.tried, tried.clone()) == tried {

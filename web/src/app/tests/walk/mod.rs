@@ -5,27 +5,29 @@
 //! chooses their number.
 
 mod moves;
+mod marks;
 mod laws;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use raft_sim_engine::world::rng::Chance;
 
-use self::laws::Walker;
+use self::laws::{Pace, Walker};
 use self::moves::{Move, Start};
 
 const SEEDS: u64 = 5_000;
-const MOVES_PER_WALK: usize = 12;
+const MOVES_PER_WALK: usize = 14;
 /// The number of failures after which a test stops.
 const MAX_REPORTS: usize = 6;
 
 /// Makes the moves, and returns the first broken law or panic.
 fn failure_of(start: &Start, moves: &[Move]) -> Option<String> {
-    let walk = || {
-        let mut walker = Walker::begin(start)?;
-        moves.iter().try_for_each(|next| walker.make(next))
+    let walk = |pace| {
+        let mut walker = Walker::begin(start, pace)?;
+        moves.iter().try_for_each(|next| walker.make(next))?;
+        walker.finish()
     };
-    match catch_unwind(AssertUnwindSafe(walk)) {
+    match catch_unwind(AssertUnwindSafe(|| [Pace::Hasty, Pace::Careful].into_iter().try_for_each(walk))) {
         Ok(result) => result.err(),
         Err(panic) => {
             let message = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());

@@ -6,17 +6,18 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::{Change, Scenario, Scope, Set, parse};
 
+use super::marks::Thing;
 use crate::app::chunks::{COURSE, TOOLS};
 use crate::app::tests::{Tab, rule_exercises};
 use crate::exercise::{current, rule_work};
 use crate::host::memory::{Downloads, Room};
-use crate::saved::last_run;
 use crate::saved::shelf::Shelf;
 use crate::signal::*;
 use crate::state::keymap::KEYS;
 use crate::state::page::Page;
 use crate::state::place::activity::Layout;
 use crate::state::playback::{BranchEdit, Edit};
+use crate::state::recent::offer;
 use crate::state::scenarios;
 use crate::{course, game, whiteboard};
 
@@ -29,6 +30,14 @@ const DRAWN_STORY: &str = "raft 1\ndrawn\nservers 3\nname S1 Ann\nset network ma
                            at 0ms timeout S1\nat 0ms stop Ann asks.\npoint S1\nat 0ms settle\nat 0ms stop Ann leads.\n";
 const OWN_EXERCISE: &str =
     "raft 1\nservers 3\ngoal no leader within 1s\nallow 2 crashes\nwhen leader stop Your turn.\n";
+const HOMEWORK: &str =
+    "raft 1\ntitle Homework\nservers 3\ngoal no leader\nat 0ms timeout S1\nat 200ms ask text \"Why?\"\n";
+const SOLVED_HOMEWORK: &str = "raft 1\ntitle Solved\nservers 3\ngoal no leader\ngiven 2\nat 0ms timeout S1\n\
+                               at 200ms ask text \"Why?\" = \"A secret.\"\nat 300ms write x=secret\nat 400ms crash S1\n";
+const SOLVED_RULE: &str = "raft 1\ntitle Solved rule\nservers 4\nrule majority = voters / 2\ngoal rule majority\ngiven 1\n\
+                           at 0ms ask text \"Why?\" = \"A secret.\"\n";
+const STORY_WITH_QUESTION: &str =
+    "raft 1\ntitle Think\nservers 3\nat 0ms ask text \"Why?\"\nwhen leader stop A leader.\n";
 
 /// A link to something that the page can open.
 #[derive(Clone, Copy, Debug)]
@@ -42,6 +51,11 @@ pub enum Link {
     DrawnStory,
     OwnExercise,
     OwnRuleExercise(Frame),
+    Homework,
+    /// A teacher's own link, with the sample solution.
+    SolvedHomework(Frame),
+    SolvedRule,
+    StoryWithQuestion,
     File,
 }
 
@@ -69,6 +83,11 @@ const LINKS: &[Link] = &[
     Link::OwnExercise,
     Link::OwnRuleExercise(Frame::Exercise),
     Link::OwnRuleExercise(Frame::Tools),
+    Link::Homework,
+    Link::SolvedHomework(Frame::Exercise),
+    Link::SolvedHomework(Frame::Tools),
+    Link::SolvedRule,
+    Link::StoryWithQuestion,
     Link::File,
 ];
 
@@ -82,6 +101,12 @@ impl Link {
             Link::OwnStory => shared(OWN_STORY),
             Link::DrawnStory => shared(DRAWN_STORY),
             Link::OwnExercise => shared(OWN_EXERCISE),
+            Link::Homework => shared(HOMEWORK),
+            Link::SolvedHomework(frame) => {
+                return Route { frame: Some(frame), ..shared(SOLVED_HOMEWORK).into() }.to_string();
+            }
+            Link::SolvedRule => shared(SOLVED_RULE),
+            Link::StoryWithQuestion => shared(STORY_WITH_QUESTION),
             Link::File => Place::Src(FILE.0.into()),
         };
         Route::from(place).to_string()
@@ -122,6 +147,10 @@ pub enum Move {
     Key(&'static str),
     /// The user clicks a control.
     Click(Control),
+    /// The user makes one of the things that the screen offers. The number chooses it, and is its mark.
+    Make(u64),
+    /// The user closes the tab, and opens the link of its document in a new one, or else the home page.
+    ComeBack,
     /// The user follows a link of the page.
     Follow(Link),
     /// The user opens the present run once more, by its link.
@@ -178,10 +207,20 @@ const RULES: &[&str] = &["1", "voters / 2 + 1", "voters", "voters +"];
 impl Move {
     pub fn random(start: &Start, chance: &mut Chance) -> Move {
         let is_work = chance.below(10) < if start.stays { 7 } else { 4 };
-        match chance.below(if is_work { 6 } else { 20 }) {
-            0 | 1 if is_work => Move::Key(chance.pick::<&str>(MAIN_KEYS)),
-            2 if is_work => Move::Key(chance.pick(KEYS).keys[0]),
-            _ if is_work => Move::Click(Control::random(chance)),
+        if is_work { Move::work(chance) } else { Move::wander(chance) }
+    }
+
+    fn work(chance: &mut Chance) -> Move {
+        match chance.below(9) {
+            0 | 1 => Move::Key(chance.pick::<&str>(MAIN_KEYS)),
+            2 => Move::Key(chance.pick(KEYS).keys[0]),
+            3..6 => Move::Make(100_000 + chance.below(900_000)),
+            _ => Move::Click(Control::random(chance)),
+        }
+    }
+
+    fn wander(chance: &mut Chance) -> Move {
+        match chance.below(23) {
             0..3 => Move::Follow(*chance.pick(LINKS)),
             3 => Move::FollowOwnUrl,
             4 => Move::Type(*chance.pick(LINKS)),
@@ -194,7 +233,36 @@ impl Move {
             16 => Move::Deliver,
             17 => Move::FailDownloads,
             18 => Move::ToolsArrive,
-            _ => Move::SetRoom(*chance.pick(&[Room::Full, Room::Plenty])),
+            19 => Move::SetRoom(*chance.pick(&[Room::Full, Room::Plenty])),
+            _ => Move::ComeBack,
+        }
+    }
+
+    /// Returns true for Undo and Redo.
+    pub fn is_undo(&self) -> bool {
+        matches!(self, Move::Key(key) if key.starts_with("Control+"))
+    }
+
+    /// Returns true if it can delete or undo a thing.
+    pub fn takes_back(&self, thing: Thing) -> bool {
+        match self {
+            Move::Key(key) => self.is_undo() || (*key == "ArrowLeft" && thing == Thing::LevelMove),
+            Move::Click(Control::DeleteBranch) => true,
+            Move::Click(Control::TypeRule(_)) => thing == Thing::Rule,
+            Move::Click(Control::Caption(_)) => matches!(thing, Thing::Caption | Thing::HalfTypedCaption),
+            _ => false,
+        }
+    }
+
+    /// Returns true if it cannot lead to another document.
+    pub fn stays_on_document(&self) -> bool {
+        match self {
+            Move::Key(key) => MAIN_KEYS.contains(key) && !key.starts_with("Arrow"),
+            Move::Click(control) => {
+                !matches!(control, Control::BackLink | Control::NextStop | Control::OpenSaved | Control::Continue)
+            }
+            Move::Follow(_) | Move::FollowOwnUrl | Move::Type(_) | Move::Back | Move::Forward => false,
+            _ => true,
         }
     }
 }
@@ -303,13 +371,13 @@ impl Control {
                     shelf.open_run(run);
                 }
             }
-            Control::Continue if layout == Layout::Start => last_run::take_offer(page),
+            Control::Continue => offer::take(page),
             _ => {}
         }
     }
 }
 
-fn has_caption_field(page: Page, layout: Layout) -> bool {
+pub fn has_caption_field(page: Page, layout: Layout) -> bool {
     let has_editor = layout == Layout::Whiteboard || page.shows_story_editor();
     has_editor && whiteboard::session::is_current(page)
 }

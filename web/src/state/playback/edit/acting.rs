@@ -63,9 +63,8 @@ impl Playback {
         if self.is_before_readers_turn() {
             return Err(text!("the steps of the exercise come first, so let time run until they are over"));
         }
-        // An attempt without the line of a rule counts as one with the paper's.
-        let run = self.scenario();
-        if run.rules_to_write.iter().any(|rule| run.written_rule(*rule).is_none()) {
+        // Without its line, the run has the paper's rule, which is the answer.
+        if !self.scenario().has_all_written_rules() {
             return Err(text!("the exercise asks for a rule, so write that first"));
         }
         if self.world().problem().is_some() {

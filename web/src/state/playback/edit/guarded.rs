@@ -15,18 +15,20 @@ use super::Playback;
 use super::repairs::as_played_by;
 use crate::state::run::open_run::{Extras, OpenRun, Role, Servers};
 use crate::state::run::supplied_texts::with_list;
+use crate::state::run::work::{DocumentId, Work};
 
 /// The timeline of an [`OpenRun`], which has its scenario, its name and its branches, together with the rest of it.
 pub struct GuardedTimeline {
     pub(super) inner: Timeline,
     pub(super) servers: Servers,
     pub(super) role: Role,
+    pub(super) work: Work,
 }
 
 impl GuardedTimeline {
     /// Puts a run at its start. The user's program can have changed since the run was kept, so it is asked anew.
     pub fn open(run: OpenRun) -> GuardedTimeline {
-        let Extras { name, mut branches, servers, role } = run.extras;
+        let Extras { name, mut branches, servers, role, work } = run.extras;
         let opened = |scenario| as_played_by(servers, with_list(Arc::unwrap_or_clone(scenario)), None);
 
         for Branch { scenario, .. } in &mut branches {
@@ -34,7 +36,7 @@ impl GuardedTimeline {
         }
         let mut timeline = Timeline::new(opened(run.scenario));
         timeline.set_branches(name, branches);
-        GuardedTimeline { inner: timeline, servers, role }
+        GuardedTimeline { inner: timeline, servers, role, work }
     }
 
     /// Returns true if the repairs would leave the scenario as it is.
@@ -93,9 +95,14 @@ impl GuardedTimeline {
 impl Playback {
     /// Returns all that Undo, Back, a reload and *Saved work* bring back.
     pub fn open_run(&self) -> OpenRun {
-        let GuardedTimeline { inner: timeline, servers, role } = &self.timeline;
-        let name = timeline.name().into();
-        let extras = Extras { name, branches: timeline.branches().into(), servers: *servers, role: role.clone() };
+        let GuardedTimeline { inner: timeline, servers, role, work } = &self.timeline;
+        let extras = Extras {
+            name: timeline.name().into(),
+            branches: timeline.branches().into(),
+            servers: *servers,
+            role: role.clone(),
+            work: work.clone(),
+        };
         OpenRun { scenario: timeline.scenario().clone(), extras }
     }
 
@@ -107,5 +114,15 @@ impl Playback {
     /// Returns the user's part in an exercise.
     pub fn role(&self) -> &Role {
         &self.timeline.role
+    }
+
+    /// Returns the user's work beside the scenario.
+    pub fn work(&self) -> &Work {
+        &self.timeline.work
+    }
+
+    /// Returns the document from which the run began.
+    pub fn document(&self) -> DocumentId {
+        self.work().document.unwrap_or_else(|| DocumentId::of_run(self.scenario()))
     }
 }

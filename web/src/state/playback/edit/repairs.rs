@@ -61,6 +61,13 @@ impl Playback {
         if is_users && *self.role() != Role::Author && begins_attempt(previous, &repaired, cause) {
             repaired = self.begin_attempt(previous.clone(), repaired);
         }
+        // The attempt in a link has no other record of the exercise, which this edit takes out of it.
+        let loses_exercise = previous.is_attempt() && previous.is_intact() && !repaired.is_intact();
+        if is_users && *self.role() == Role::Reader && loses_exercise {
+            let mut exercise = Scenario::clone(previous);
+            exercise.steps.truncate(previous.given_steps());
+            self.timeline.role = Role::Student(exercise.into());
+        }
 
         if repaired != **self.scenario() {
             self.adopt_at_present_moment(repaired);
@@ -70,6 +77,7 @@ impl Playback {
     /// Makes the user a student of an exercise. Returns a run with the line `given`, which names that exercise.
     pub(super) fn begin_attempt(&mut self, exercise: Arc<Scenario>, run: Scenario) -> Scenario {
         let attempt = run.into_attempt_at(&exercise);
+        let exercise = if exercise.has_sample_solution() { exercise.for_students().into() } else { exercise };
         self.timeline.role = Role::Student(exercise);
         attempt
     }
@@ -97,8 +105,8 @@ fn begins_attempt(previous: &Scenario, changed: &Scenario, cause: Cause) -> bool
         return false;
     }
 
-    // Only its author has a sample solution. As the steps of an attempt, it would be part of each link.
-    if previous.has_sample_solution() && cause != Cause::Action && changed.written_rules() == previous.written_rules() {
+    // Only its author has a sample solution, and goes on with it. As a part of an attempt, it would be in each link.
+    if previous.has_sample_solution() && changed.written_rules() == previous.written_rules() {
         return false;
     }
 

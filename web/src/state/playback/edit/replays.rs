@@ -17,6 +17,7 @@ use crate::state::learning::quiz::Halt;
 use crate::state::playback::long_seek::{OnReturn, Seek};
 use crate::state::run::open_run::Role;
 use crate::state::run::supplied_texts::with_list;
+use crate::state::run::work::DocumentId;
 
 impl Playback {
     /// A run that plays goes on.
@@ -50,9 +51,18 @@ impl Playback {
             self.timeline.role = Role::Author;
         }
 
+        if self.is_other_document(&typed) {
+            self.timeline.work.document = Some(DocumentId::of_run(&typed));
+        }
+
         // With another title, the text can be a story of the library that opens here.
         let has_other_title = typed.title != self.scenario().title;
         self.replace(if has_other_title { with_list(typed) } else { typed });
+    }
+
+    /// Returns true if a typed text has taken the place of the run's own, and is no further version of it.
+    pub fn is_other_document(&self, typed: &Scenario) -> bool {
+        typed.title != self.scenario().title && !typed.steps.starts_with(&self.scenario().steps)
     }
 
     pub(super) fn change_rules(&mut self, bugs: Vec<Bug>, rules: Vec<EditedRule>) {
@@ -66,10 +76,14 @@ impl Playback {
         for step in &mut scenario.steps {
             step.actions.retain(|action| scenario.protocol.refuses(action, &scenario.bugs).is_none());
         }
-        let scenario = self.with_fitting_choices(scenario);
+        let mut scenario = self.with_fitting_choices(scenario);
         // An answer must not become the rule that the exercise gives.
         if scenario.written_rules() != earlier.scenario.written_rules() {
             self.end_authorship();
+            // An attempt is shared with all that it has.
+            if scenario.has_sample_solution() {
+                scenario = scenario.for_students();
+            }
         }
 
         // The run with the earlier expressions stays as a branch, so that the user can compare the two.
@@ -104,7 +118,10 @@ impl Playback {
         self.show_from_start(variant);
     }
 
-    pub(super) fn show_attempt(&mut self, exercise: Arc<Scenario>, run: Scenario) {
+    pub(super) fn show_attempt(&mut self, exercise: Arc<Scenario>, mut run: Scenario) {
+        if self.scenario().has_sample_solution() {
+            run = run.for_students();
+        }
         let attempt = self.begin_attempt(exercise, run);
         self.show_from_start(attempt);
     }

@@ -21,8 +21,10 @@ impl Playback {
     pub(super) fn write_answer(&mut self, answer: &str, is_final: bool) {
         let was_given = matches!(self.halt(), Some(Halt::Asked(asked)) if asked.given);
         self.put_answer(answer);
-        if let Some(Halt::Asked(asked)) = &mut self.halts.shown {
-            asked.given &= is_final || was_given;
+        let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
+        asked.given &= is_final || was_given;
+        if asked.given {
+            self.continue_story_after_answer();
         }
     }
 

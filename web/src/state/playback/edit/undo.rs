@@ -1,6 +1,8 @@
-//! The history of the user's changes in the sandbox: actions, settings, rules, text, servers, branches and captions.
+//! The one history of the user's changes, in the sandbox and on the whiteboard: actions, settings, rules, text,
+//! servers, branches, and all edits of a story.
 //!
-//! A timeline is too large to keep one for each change, so a checkpoint has only the [`OpenRun`] and the moment.
+//! A timeline is too large to keep one for each change, so a checkpoint has only the [`OpenRun`], the moment, and
+//! the version of the story editor.
 
 use std::sync::Arc;
 
@@ -29,14 +31,25 @@ pub enum Travel {
 }
 
 /// The place of an edit in the history.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum UndoStep {
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum UndoStep {
     /// It is a step.
     Own,
-    /// It is one step together with the edits of this kind right before it.
+    /// It is one step together with the keystrokes right before it.
     Typing,
+    /// It is a keystroke that replaces a selection. It begins a step, so that Undo returns those words.
+    TypingAnew,
     /// Undo does not stop at it.
     None,
+}
+
+/// A story as its editor has it, with the half-typed captions and all else that its scenario lacks.
+#[derive(Clone, PartialEq, Debug)]
+pub struct StoryVersion {
+    /// The number of the editing session. One run can pass through several stories.
+    pub session: u64,
+    /// The version.
+    pub drawing: Drawing,
 }
 
 /// The run at a moment to which the user can return.
@@ -47,8 +60,7 @@ pub struct Checkpoint {
     end: Time,
     /// The text, question or violation at which the run was waiting for the user.
     halt: Option<Halt>,
-    /// The story with its half-typed captions, if the change was that of a caption.
-    pub story: Option<Drawing>,
+    story: Option<StoryVersion>,
 }
 
 /// The checkpoints on both sides of the present version, each with the nearest one last.
@@ -58,25 +70,29 @@ pub struct UndoHistory {
     undone: Vec<Checkpoint>,
     /// The branches that the user has deleted. The checkpoints still have them.
     pub(super) deleted: Vec<Arc<Scenario>>,
-    /// The time at which the user is typing, if the latest step is [`UndoStep::Typing`].
-    typing_at: Option<Time>,
+    /// The moment at which the user is typing, if the latest edit was a keystroke.
+    typing_at: Option<Cursor>,
     /// True while further edits belong to the latest step, as those of one click do.
     pub is_joining: bool,
-    /// The editor's story before the next edit, which its checkpoint keeps.
-    pub story: Option<Drawing>,
+    /// The latest version of a story editor.
+    pub(super) story: Option<StoryVersion>,
 }
 
 impl UndoHistory {
+    /// Returns the latest version of a story editor. After Undo, the editor has to take it.
+    pub fn story(&self) -> Option<&StoryVersion> {
+        self.story.as_ref()
+    }
+
     /// Returns the checkpoint to which a direction leads.
     pub fn next(&self, travel: Travel) -> Option<&Checkpoint> {
         if travel == Travel::Undo { self.earlier.last() } else { self.undone.last() }
     }
 
     /// Adds the checkpoint from before a change, unless that joins the latest step. Returns true if it is added.
-    fn add(&mut self, before: Checkpoint, step: UndoStep) -> bool {
-        let typing_at = (step == UndoStep::Typing).then(|| before.time());
-        let goes_on_typing = typing_at.is_some() && typing_at == self.typing_at;
-        self.typing_at = typing_at;
+    fn add(&mut self, before: Checkpoint, step: UndoStep, after: Cursor) -> bool {
+        let goes_on_typing = step == UndoStep::Typing && self.typing_at == Some(before.cursor);
+        self.typing_at = (step != UndoStep::Own).then_some(after);
         self.undone.clear();
         if self.is_joining || goes_on_typing {
             return false;
@@ -116,17 +132,21 @@ impl Checkpoint {
 impl Playback {
     /// Records an edit in the history, if it has changed the run. Returns true if Undo has another step.
     pub(super) fn remember(&mut self, before: Checkpoint, cause: Cause, step: UndoStep) -> bool {
-        let is_unchanged =
-            Arc::ptr_eq(&before.run.scenario, self.scenario()) && before.run.extras.servers == self.servers();
-        if is_unchanged || cause == Cause::Page {
+        let is_unchanged = Arc::ptr_eq(&before.run.scenario, self.scenario())
+            && before.run.extras.servers == self.servers()
+            && before.story == self.undo.story;
+        if is_unchanged || cause == Cause::Page || step == UndoStep::None {
             return false;
         }
-        if self.is_by_hand() {
-            // The whiteboard has its own history. Undo in the sandbox would take back all its moves at once.
-            self.undo = UndoHistory::default();
-            return false;
+        self.undo.add(before, step, self.cursor())
+    }
+
+    /// Removes the step that has turned a story into the open run, because that story is about to return.
+    pub(super) fn forget_copy_of(&mut self, story: &Arc<Scenario>) {
+        if self.scenario() != story {
+            self.undo.earlier.pop_if(|checkpoint| checkpoint.run.scenario == *story);
+            self.undo.undone.clear();
         }
-        step != UndoStep::None && self.undo.add(before, step)
     }
 
     pub(super) fn travel(&mut self, travel: Travel) {
@@ -142,8 +162,8 @@ impl Playback {
 
     fn restore(&mut self, checkpoint: Checkpoint) {
         let (name, branches) = self.branches_to_restore(&checkpoint);
-        let Checkpoint { run: OpenRun { scenario, extras }, cursor, end, halt, story: _ } = checkpoint;
-        let Extras { name: _, branches: _, servers, role } = extras;
+        let Checkpoint { run: OpenRun { scenario, extras }, cursor, end, halt, story } = checkpoint;
+        let Extras { name: _, branches: _, servers, role, work } = extras;
 
         let scenario = Arc::unwrap_or_clone(scenario);
         if servers == self.servers() {
@@ -153,6 +173,9 @@ impl Playback {
             self.begin_with_answers(as_played_by(servers, scenario, None));
         }
         self.timeline.role = role;
+        // The fields keep their texts.
+        self.timeline.work.document = work.document;
+        self.undo.story = story;
         self.timeline.inner.set_branches(name, branches);
         self.return_to(Seek::Return(cursor, OnReturn::Show(halt)), end);
     }
