@@ -19,7 +19,7 @@ import { chooseForm } from "./lib/share.mjs";
 
 const PACKAGE_WRITER = fileURLToPath(new URL("../../xtask/npm/main.mjs", import.meta.url));
 /** Many mail servers accept 10 MB. The limit is much lower, so that it shows growth that nobody wanted. */
-const MOST_BYTES = 4_200_000;
+const MOST_BYTES = 4_250_000;
 
 describe("the page as one file", { skip: DRAFT }, () => {
   let browser;

@@ -112,14 +112,14 @@ test("the name of a chapter opens the chapters, and a presentation keeps its lay
   await page.locator("[data-layout=present] #lesson").waitFor();
 });
 
-test("the offer to continue goes with the first action", async (t) => {
+test("the offer to continue goes with the first edit", async (t) => {
   const prepare = (page) =>
     page.addInitScript(() => localStorage.setItem("raft-playground.last", "#text=raft%201%0A&at=1s"));
   const page = await visit(t, "", { prepare });
   const offer = page.getByTitle("Continue where you left off?");
-  await page.keyboard.press("Tab");
-  await offer.waitFor();
   await button(page, /^Play$/).click();
+  await offer.waitFor();
+  await page.keyboard.press("w");
   await offer.waitFor({ state: "detached" });
 });
 

@@ -154,6 +154,8 @@ test("the stories, drafts and autosave of 0.1.5 open whole, and stay as they wer
   assert.match(await card(page), /^RequestVote S1 to S2/);
   await page.evaluate(() => dispatchEvent(new Event("pagehide")));
   const kept = await page.evaluate(() => ({ ...localStorage }));
+  // The last run has become a record.
+  delete stored["raft-playground.last"];
   for (const [key, text] of Object.entries(stored)) assert.equal(kept[key], text, key);
 });
 

@@ -2,6 +2,7 @@
 // with those of wasm-bindgen and `wasm_split`. `web/src/host/loading.rs` is the other side.
 
 import { abortDownloads, download, downloadModule, moduleResponse } from "./downloads.js";
+import { linkedStory } from "./link-hash.mjs";
 import { opensSandbox, SANDBOX_BUTTONS } from "./sandbox.js";
 import { createWaiting, PATIENCE } from "./waiting.js";
 
@@ -96,7 +97,8 @@ export async function startRelease(host, page) {
     if (/^#library|[#&]trial=/.test(location.hash)) return loadChunk("tools");
     if (host.embed && /[?&](charts=1|settings=\w|view=charts)/.test(location.search)) return loadChunk("charts");
     if (/^#logs=|(^#|&in=)(white)?board/.test(location.hash)) return loadChunk("board");
-    const [, original] = /&of=([\w-]+)/.exec(location.hash) ?? [];
+    const stories = document.querySelector("[data-stories]")?.getAttribute("data-stories") ?? "";
+    const original = /&of=([\w-]+)/.exec(location.hash)?.[1] ?? linkedStory(stories, location.hash);
     if (original) return loadScenario(original);
     const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
     if (kind) return kind === "demo" ? loadScenario(name) : loadChunk(kind === "lesson" ? "course" : "game");

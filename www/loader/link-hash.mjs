@@ -10,3 +10,17 @@ export function linkHash(fragment) {
   for (const character of fragment) hash = Math.imul(hash ^ character.charCodeAt(0), 0x01000193);
   return (hash >>> 0).toString(36);
 }
+
+/**
+ * Returns the name of the story whose beginning a fragment opens.
+ * @param {string} stories `NAME:HASH` for each story, with the hash of its share link
+ * @param {string} fragment
+ * @returns {string | undefined}
+ */
+export function linkedStory(stories, fragment) {
+  const ownHash = linkHash(fragment);
+  for (const story of stories.split(" ")) {
+    const [name, hash] = story.split(":");
+    if (fragment === `#demo=${name}` || hash === ownHash) return name;
+  }
+}

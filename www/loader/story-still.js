@@ -1,6 +1,6 @@
 // Loads the still of the library story that the URL names, and fits it to the window.
 
-import { linkHash } from "./link-hash.mjs";
+import { linkedStory } from "./link-hash.mjs";
 import { showUntilMount } from "./still-input.js";
 
 /**
@@ -30,19 +30,6 @@ function hasRecordedLook() {
 /** The offline copy has no stills, and starts at once. A frame without an origin must not ask for it. */
 const isOfflineCopy = () =>
   origin !== "null" && navigator.serviceWorker?.controller?.scriptURL === new URL("sw.js", location.href).href;
-
-/**
- * Returns the name of the story whose beginning the URL opens.
- * @param {string} stories `NAME:HASH` for each story, with the hash of its share link
- * @returns {string | undefined}
- */
-function linkedStory(stories) {
-  const ownHash = linkHash(location.hash);
-  for (const story of stories.split(" ")) {
-    const [name, hash] = story.split(":");
-    if (location.hash === `#demo=${name}` || hash === ownHash) return name;
-  }
-}
 
 /**
  * Loads a story's file. It is a script, because a host without CORS headers gives a sandboxed frame no data.
@@ -106,13 +93,15 @@ function fitLink(still) {
 export async function showStory(list) {
   const { stories = "", stills } = list.dataset;
   const { hash } = location;
-  const name = linkedStory(stories);
+  const name = linkedStory(stories, hash);
   if (!name || !hasRecordedLook() || isOfflineCopy()) return;
   const [all] = await Promise.all([loadRecordings(`${stills}${name}.js`), untilStyled()]);
   const recordings = all.filter(({ view }) => (namesRows ? view.includes("rows") : isEmbed === (view !== "")));
   if (recordings.length === 0 || html.dataset.boot !== "loading" || location.hash !== hash) return;
 
   const still = showUntilMount(list, nearestOf(recordings));
+  // `chunks.js` reads the list too, and may come later.
+  still.dataset.stories = stories;
   if (isEmbed) fitEmbed(still, recordings[0].view);
   else fitLink(still);
   // The styles fit all other parts to the window.

@@ -18,10 +18,10 @@ pub fn set_unread(page: Page, is_unread: bool) {
     host::mark("data-unread", (page.is_embed && is_unread).then_some(""));
 }
 
-/// Marks an embed whose first run waits for a download.
+/// Hides the page while its first run waits for a download.
 pub fn set_opening(page: Page, is_opening: bool) {
+    host::mark("data-opening", is_opening.then_some(""));
     if page.is_embed {
-        host::mark("data-opening", is_opening.then_some(""));
         scheduler::later(0, move || _ = page.ask_views(ViewTask::ReportHeight));
     }
 }

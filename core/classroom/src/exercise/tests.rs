@@ -263,12 +263,12 @@ fn the_steps_after_the_given_ones_are_no_part_of_the_teachers_exercise() {
 }
 
 #[test]
-fn a_solution_without_the_wrong_rule_has_the_papers_but_an_exercise_without_one_needs_an_answer() {
+fn a_run_without_the_line_of_its_rule_solves_no_exercise() {
     let task = |rule: &str| format!("raft 1\nservers 4\n{rule}\ngoal rule majority\nat 0ms timeout S1\n");
     let (wrong, right) = (task("rule majority = voters / 2"), task("rule majority = voters / 2 + 1"));
     assert_eq!(
         [&wrong, &right, &task("")].map(|solution| word_of(&wrong, solution)),
-        ["not-reached", "solved", "solved"]
+        ["not-reached", "solved", "not-reached"]
     );
     assert_eq!([&right, &task("")].map(|solution| word_of(&task(""), solution)), ["solved", "other-run"]);
 }

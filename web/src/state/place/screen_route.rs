@@ -108,9 +108,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
 /// Returns the route that the URL shows in place of that of the screen, if others must not get that one. People hand
 /// out and hand in what their address bar has.
 pub(super) fn stand_in(page: Page, route: &Route) -> Option<Route> {
-    if untrack(|| page.activity()).sandbox().is_none() {
-        return None;
-    }
+    untrack(|| page.activity()).sandbox()?;
 
     let mut shown = route.clone();
     shown.back.take_if(|back| has_sample_solution(&back.place));
