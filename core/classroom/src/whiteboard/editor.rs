@@ -164,9 +164,14 @@ impl Editor {
         if version.story != *self.story() {
             self.strip = Strip::of(&version.story);
         }
-        self.drawing = version;
+        let before = core::mem::replace(&mut self.drawing, version);
+        // The caption of a new stop stays at its moment, unless it is the thing that returns.
+        if before.typed == self.drawing.typed {
+            self.move_typed_caption(&before.story, cursor);
+        } else {
+            self.typed_at = cursor;
+        }
         self.cursor = cursor;
-        self.typed_at = cursor;
     }
 
     /// Takes the half-typed captions that [`Drawing::typed_lines`] has given for this story.
