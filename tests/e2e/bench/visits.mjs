@@ -57,12 +57,15 @@ async function linkOfStory(user, inputs) {
   return new URL(await page.locator("#share-link").inputValue()).hash.split("&")[0];
 }
 
+/** The list of saved runs, also in an earlier release. */
+const SAVED_RUNS = ".kept:not(.recent-work *)";
+
 async function saved(user, inputs, count) {
   const page = await user.open("#tools", { saved: inputs.savedRuns(count - 1, await linkOfStory(user, inputs)) });
-  await user.press("open the list", "'", ".saved-runs li");
-  await user.click("Save this run", page.getByText("Save this run"), `.saved-runs li:nth-child(${count})`);
-  await user.click("Delete", page.locator(".saved-runs").getByText("Delete"), "#kept-undo");
-  await user.click("Rename", page.locator(".saved-runs").getByText("Rename"), "#kept-rename");
+  await user.press("open the list", "'", `${SAVED_RUNS} li`);
+  await user.click("Save this run", page.getByText("Save this run"), `${SAVED_RUNS} li:nth-child(${count})`);
+  await user.click("Delete", page.locator(SAVED_RUNS).getByText("Delete"), "#kept-undo");
+  await user.click("Rename", page.locator(SAVED_RUNS).getByText("Rename"), "#kept-rename");
 }
 
 async function importRuns(user, inputs, count) {
@@ -74,7 +77,7 @@ async function importRuns(user, inputs, count) {
     page.locator("#kept-file"),
     "runs.json",
     file,
-    `.saved-runs li:nth-child(${count})`,
+    `${SAVED_RUNS} li:nth-child(${count})`,
   );
 }
 
