@@ -52,7 +52,7 @@ const SUMMARY = "#lesson=still-lost&stop=14";
 test("the mouse plays the last chapter of part one, and its summary leads on", LONG, async (t) => {
   const prepare = (page) => page.addInitScript((names) => (localStorage["raft-playground.done"] ??= names), lessons().slice(0, 11).join(" "));
   const page = await openPage(t, { ...STILL, prepare });
-  await page.getByRole("link", { name: /^Learn/ }).locator("b").click();
+  await page.getByRole("link", { name: /^Learn/ }).click({ position: { x: 20, y: 20 } });
   await strip(page, "Chapter 12 of 21").waitFor();
   await walk(page, SUMMARY, () => page.locator(NEXT).first().click());
   assert.deepEqual(await done(page), lessons().slice(0, 12).sort());
@@ -219,7 +219,7 @@ test("a trade-off ends with its price, and is not marked as failed", async (t) =
 test("part one leads to part two, which ends with the three modes and its own rules", async (t) => {
   const prepare = (page) => page.addInitScript((names) => (localStorage["raft-playground.done"] ??= names), lessons().slice(0, 12).join(" "));
   const page = await openPage(t, { ...STILL, prepare });
-  await page.getByRole("link", { name: /^Learn/ }).first().locator("b").click();
+  await page.getByRole("link", { name: /^Learn/ }).first().click({ position: { x: 20, y: 20 } });
   await strip(page, "Chapter 13 of 21").waitFor();
   await openLink(page, SUMMARY);
   await says(page, /Still missing:.*snapshots/);
