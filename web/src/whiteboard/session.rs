@@ -9,7 +9,7 @@
 //! version that the run has brought back.
 //!
 //! The whiteboard and the sandbox share the session, so a story keeps its id and its drafts from one to the other.
-//! When the author turns to another story, a session with an id is *parked* until they return.
+//! A session with an id is *parked* while the author works on another story.
 //! If another tab has changed the saved story, this tab goes on with a new id.
 //!
 //! The editor's *drawing* is the story together with unfinished work, such as half-typed captions. A story is *drawn*
